@@ -2,159 +2,208 @@
  *
  * deadlock.c - detects deadlocks: cycles in the wait-for graph that never dissolve. result_part.h defines the words.
  *
- * A cycle at the end of a run is no deadlock yet: a lease may expire, an `acquire` may give up, or another holder may
- * return a permit. And a thread that polls with `try` or `retry` waits at no single step. So:
+ * Example: a holds lock x and asks for y, while b holds y and asks for x. At the end of a run, that is no deadlock yet:
+ * a lease may expire, an `acquire` may give up, or another holder may return a permit. And a thread that polls with
+ * `try` or `retry` waits at no single step. So:
  *
- *  1. Every thread that holds a lock is a *suspect* at first.
- *  2. A suspect is cleared if no other suspect holds a lock that it may ask for. This repeats to a fixed point.
- *  3. A copy of the run is played on. A suspect that makes progress is cleared, and step 2 is repeated.
- *  4. At the end, step 2 is done with the locks that each suspect really asked for. Any that remain are deadlocked.
+ *  a. Every thread that holds a lock is a *suspect* at first.
+ *  b. The graph is reduced: a suspect is cleared if no other suspect holds a lock that it may ask for.
+ *  c. A copy of the run is played on. A suspect that makes progress is cleared, and the graph is reduced again.
+ *  d. At the end, it is reduced with the locks that each suspect really asked for. Any that remain are deadlocked.
+ *
+ * What must stay true:
+ *  1. A thread that was cleared never becomes a suspect again in the same probe.
+ *  2. After a reduction, each suspect waits for another one. So if any is left, there is a cycle.
+ *  3. If the probe meets a limit while a cycle is left, the answer is "undecided".
  */
 #include "model/program/graph.h"
 #include "model/tables/statement.h"
-#include "scenarios/src/oracle/result_part.h"
+#include "scenarios/src/oracle/observe_part.h"
 
+/* For both phases together. It is large because suspects may poll fast, all through the longest lease or timeout. */
+#define DEADLOCK_EVENTS (40 * (uint64_t)QUIET_EVENTS)
+
+/* One for each client. A set of locks has one bit for each. */
 struct suspect {
-    uint64_t may_want;     /* a bit for each lock that its program asks for */
-    uint64_t holds, wants; /* locks held, and asked for during the probe; holds == 0: not a suspect */
-    uint32_t step;         /* the thread's instruction when the judged run ended */
+    uint64_t may_want; /* the locks that its program asks for */
+    uint64_t holds;    /* 0: it is no suspect */
+    uint64_t wants;    /* the other locks that it has asked for during the probe */
+    uint32_t first_pc; /* its instruction when the judged run ended */
 };
+
+static bool has_several_bits(uint64_t bits) { return (bits & (bits - 1)) != 0; }
 
 /* A deadlock needs two threads that each ask for at least two locks. Without them, j->suspects stays NULL. */
 void deadlock_prepare(struct result_judge *j)
 {
-    const struct model_plan *p = &j->c->model;
-    struct suspect *all = arena_alloc(&j->arena, (p->n_clients + 1) * sizeof *all);
-    uint32_t n = 0;
-    for (uint32_t i = 0; i < p->n_clients && all != NULL; i++) {
-        for (uint32_t pc = p->clients[i].code, end = p->clients[i].keeps_for == NONE16 ? program_end(p, i) : 0;
-             pc < end; pc++)
-            all[i].may_want |= step_asks_for(p, &p->code[pc]);
-        n += (all[i].may_want & (all[i].may_want - 1)) != 0;
+    const struct model_plan *plan = &j->c->model;
+    struct suspect *suspects = arena_alloc(&j->arena, (plan->n_clients + 1) * sizeof *suspects);
+    if (suspects == NULL)
+        return;
+    uint32_t with_several_locks = 0;
+    for (uint32_t client = 0; client < plan->n_clients; client++) {
+        const struct ids code = program_code(plan, client);
+        for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
+            suspects[client].may_want |= step_asks_for(plan, &plan->code[pc]);
+        with_several_locks += has_several_bits(suspects[client].may_want);
     }
-    j->suspects = n > 1 ? all : NULL;
+    if (with_several_locks >= 2)
+        j->suspects = suspects;
 }
 
-static uint64_t locks_held(const struct result_judge *j, struct sim *s, uint32_t client)
+static uint64_t locks_held(const struct result_judge *j, struct sim *sim, uint32_t client)
 {
     uint64_t held = 0;
     for (uint64_t left = j->suspects[client].may_want; left != 0; left &= left - 1)
-        held |= (uint64_t)query_has(s, (uint16_t)client, lowest_bit(left)) << lowest_bit(left);
+        if (query_has(sim, (uint16_t)client, lowest_bit(left)))
+            held |= UINT64_C(1) << lowest_bit(left);
     return held;
 }
 
 /* Another suspect that holds one of these locks; NONE32: there is none. */
 static uint32_t other_holder(const struct result_judge *j, uint32_t client, uint64_t locks)
 {
-    for (uint32_t i = 0; i < j->c->model.n_clients; i++)
-        if (i != client && (j->suspects[i].holds & locks) != 0)
-            return i;
+    for (uint32_t other = 0; other < j->c->model.n_clients; other++)
+        if (other != client && (j->suspects[other].holds & locks) != 0)
+            return other;
     return NONE32;
 }
 
-/* Clears each suspect that no other suspect blocks. With has_asked, only the locks that it has asked for count; else
- * all that it may ask for. Returns a remaining suspect, or NONE32. */
-static uint32_t clear_suspects(struct result_judge *j, bool has_asked)
+/* The edges of the graph: from all locks that a suspect may ask for, or only from those that it was seen to ask for. */
+enum edges { EDGES_POSSIBLE, EDGES_SEEN };
+
+/* Clears each suspect that no other suspect blocks, to a fixed point. Returns the lowest that is left, or NONE32. */
+static uint32_t reduce_graph(struct result_judge *j, enum edges edges)
 {
-    uint32_t left = NONE32;
-    for (bool cleared = true; cleared;) {
-        cleared = false;
-        left = NONE32;
-        for (uint32_t i = j->c->model.n_clients; i-- > 0;) {
-            struct suspect *x = &j->suspects[i];
-            if (x->holds != 0 && other_holder(j, i, has_asked ? x->wants : x->may_want & ~x->holds) == NONE32) {
-                x->holds = 0;
-                cleared = true;
+    uint32_t lowest_left = NONE32;
+    for (bool has_cleared = true; has_cleared;) {
+        has_cleared = false;
+        lowest_left = NONE32;
+        for (uint32_t client = j->c->model.n_clients; client-- > 0;) {
+            struct suspect *suspect = &j->suspects[client];
+            if (suspect->holds == 0)
+                continue;
+            const uint64_t wanted = edges == EDGES_SEEN ? suspect->wants : suspect->may_want & ~suspect->holds;
+            if (other_holder(j, client, wanted) != NONE32) {
+                lowest_left = client;
+            } else {
+                suspect->holds = 0;
+                has_cleared = true;
             }
-            left = x->holds != 0 ? i : left;
         }
     }
-    return left;
+    return lowest_left;
 }
 
-bool deadlock_is_suspected(struct result_judge *j, struct sim *s)
+bool deadlock_is_suspected(struct result_judge *j, struct sim *sim)
 {
-    if (j->suspects == NULL || sim_outstanding_among(s, j->judged) || faults_last(j, s, true))
+    const bool but_lost_replicas = true;
+    if (j->suspects == NULL || sim_outstanding_among(sim, j->judged) || faults_last(j, sim, but_lost_replicas))
         return false;
-    for (uint32_t i = 0; i < j->c->model.n_clients; i++) {
-        struct suspect *x = &j->suspects[i];
-        x->step = query_step(s, (uint16_t)i);
-        x->holds = x->step == NONE32 || !client_is_among(&j->c->model, i, j->judged) ? 0 : locks_held(j, s, i);
-        x->wants = 0;
+    for (uint32_t client = 0; client < j->c->model.n_clients; client++) {
+        struct suspect *suspect = &j->suspects[client];
+        suspect->first_pc = query_step(sim, (uint16_t)client);
+        const bool is_judged = suspect->first_pc != NONE32 && client_is_among(&j->c->model, client, j->judged);
+        suspect->holds = is_judged ? locks_held(j, sim, client) : 0;
+        suspect->wants = 0;
     }
-    return clear_suspects(j, false) != NONE32;
+    return reduce_graph(j, EDGES_POSSIBLE) != NONE32;
 }
 
-/* Whether a suspect that is now at pc has done more than wait or poll. A round of a `repeat every` without a `break` is
- * a thread's regular work, even if it only tries for a lock. */
-static bool is_progress(const struct result_judge *j, const struct suspect *x, uint32_t pc)
+/* Whether a suspect that is now at pc has done more than wait or poll. */
+static bool has_made_progress(const struct result_judge *j, const struct suspect *suspect, uint32_t pc)
 {
-    const struct model_plan *p = &j->c->model;
-    if (pc == NONE32 || (pc != x->step && loop_around(p, pc) == NONE32))
+    const struct model_plan *plan = &j->c->model;
+    const bool has_ended = pc == NONE32;
+    if (has_ended)
         return true;
-    const struct instr *k = &p->code[pc];
-    return step_asks_for(p, k) == 0 && ((step_is(k, ACTS_AS_HOLDER) && !step_is(k, WRITES_DATA)) ||
-                                        j->subjects.roles[pc] & STEP_CHANGES || step_is_periodic(k));
+    const bool has_moved_outside_loops = pc != suspect->first_pc && loop_around(plan, pc) == NONE32;
+    if (has_moved_outside_loops)
+        return true;
+    const struct instr *step = &plan->code[pc];
+    if (step_asks_for(plan, step) != 0)
+        return false;
+    /* A round of a `repeat every` without a `break` is a thread's regular work, even if it only tries for a lock. */
+    if (step_is_periodic(step))
+        return true;
+    /* A write counts only if it is a change. */
+    return j->subjects.roles[pc] & STEP_CHANGES || (step_is(step, ACTS_AS_HOLDER) && !step_is(step, WRITES_DATA));
 }
 
-/* Updates the suspects after an event. Returns whether any remain. */
-static bool watch_suspects(struct result_judge *j, const struct observer *o)
+static void update_suspects(struct result_judge *j, const struct observer *copy)
 {
-    const struct model_plan *p = &j->c->model;
-    for (uint32_t i = 0; i < p->n_clients; i++) {
-        struct suspect *x = &j->suspects[i];
-        if (x->holds == 0)
+    const struct model_plan *plan = &j->c->model;
+    for (uint32_t client = 0; client < plan->n_clients; client++) {
+        struct suspect *suspect = &j->suspects[client];
+        const uint32_t pc = copy->step[client];
+        if (suspect->holds == 0)
             continue;
-        if (is_progress(j, x, o->step[i]) || locks_held(j, o->r->sim, i) != x->holds)
-            x->holds = 0;
+        if (has_made_progress(j, suspect, pc) || locks_held(j, copy->r->sim, client) != suspect->holds)
+            suspect->holds = 0;
         else
-            x->wants |= step_asks_for(p, &p->code[o->step[i]]) & ~x->holds;
+            suspect->wants |= step_asks_for(plan, &plan->code[pc]) & ~suspect->holds;
     }
-    return clear_suspects(j, false) != NONE32;
 }
 
-static uint32_t waits_for(const struct result_judge *j, uint32_t client)
+/* The suspect that this one waits for, after the last reduction. */
+static uint32_t blocker_of(const struct result_judge *j, uint32_t client)
 {
-    return other_holder(j, client, j->suspects[client].wants);
+    const uint32_t blocker = other_holder(j, client, j->suspects[client].wants);
+    ASSERT(blocker != NONE32);
+    return blocker;
 }
 
-/* Writes a cycle into v, from its lowest client on. Each suspect waits for another, so following n_clients edges from
- * any suspect ends inside a cycle. */
-static void report_cycle(const struct result_judge *j, uint32_t client, struct result_verdict *v)
+/* The lowest client of the cycle that this suspect leads to. Following n_clients edges ends inside that cycle. */
+static uint32_t first_of_cycle(const struct result_judge *j, uint32_t suspect)
 {
-    const struct model_plan *p = &j->c->model;
-    for (uint32_t i = 0; i < p->n_clients; i++)
-        client = waits_for(j, client);
-    uint32_t first = client;
-    for (uint32_t i = waits_for(j, client); i != client; i = waits_for(j, i))
-        first = i < first ? i : first;
-    *v = (struct result_verdict){.got = &j->got};
-    for (client = first; client != first || v->n_deadlocked == 0; client = waits_for(j, client)) {
-        uint64_t locks = j->suspects[client].wants & j->suspects[waits_for(j, client)].holds;
-        if (v->n_deadlocked++ < DEADLOCK_TOLD_MAX)
-            v->deadlocked[v->n_deadlocked - 1] = (struct deadlocked){p->sim->threads[p->clients[client].thread].name,
-                                                                     resource_name(p, lowest_bit(locks))};
-    }
-    v->about = v->deadlocked[0].wants;
-    v->asker = p->sim->processes[process_of_client(p, first)].name;
+    uint32_t in_cycle = suspect;
+    for (uint32_t i = 0; i < j->c->model.n_clients; i++)
+        in_cycle = blocker_of(j, in_cycle);
+    uint32_t lowest = in_cycle;
+    for (uint32_t client = blocker_of(j, in_cycle); client != in_cycle; client = blocker_of(j, client))
+        if (client < lowest)
+            lowest = client;
+    return lowest;
 }
 
-enum deadlock deadlock_probe(struct result_judge *j, struct observer *o, struct result_verdict *v)
+static void report_cycle(const struct result_judge *j, uint32_t first, struct result_verdict *verdict)
+{
+    const struct model_plan *plan = &j->c->model;
+    *verdict = (struct result_verdict){.got = &j->got};
+    uint32_t client = first;
+    do {
+        const uint32_t blocker = blocker_of(j, client);
+        const uint16_t lock = lowest_bit(j->suspects[client].wants & j->suspects[blocker].holds);
+        const name_id thread = plan->sim->threads[plan->clients[client].thread].name;
+        if (verdict->n_deadlocked < DEADLOCK_TOLD_MAX)
+            verdict->deadlocked[verdict->n_deadlocked] = (struct deadlocked){thread, resource_name(plan, lock)};
+        verdict->n_deadlocked++;
+        client = blocker;
+    } while (client != first);
+    verdict->about = verdict->deadlocked[0].wants;
+    verdict->asker = plan->sim->processes[process_of_client(plan, first)].name;
+}
+
+enum deadlock deadlock_probe(struct result_judge *j, struct observer *copy, struct result_verdict *verdict)
 {
     ASSERT(j->suspects != NULL);
-    const uint64_t end = o->events + 40 * (uint64_t)QUIET_EVENTS;
-    for (uint32_t half = 0; half < 2; half++) {
-        ns until = observer_later(o, half == 0 ? time_to_recover(j, o->r->sim) : j->scope.settle);
+    const uint64_t last_event = copy->events + DEADLOCK_EVENTS;
+    for (enum phase phase = PHASE_RECOVER; phase < PHASES; phase++) {
+        const struct play_limit limit = {end_of_phase(j, copy, phase), last_event};
         do {
-            if (!watch_suspects(j, o))
+            update_suspects(j, copy);
+            const uint32_t suspect = reduce_graph(j, EDGES_POSSIBLE);
+            if (suspect == NONE32)
                 return DEADLOCK_NONE;
-        } while (o->events < end && !o->broken && observer_step(o, until));
+            if (copy->broken)
+                break;
+        } while (observer_next(copy, limit));
     }
-    uint32_t client = clear_suspects(j, true);
-    if (client == NONE32)
+    const uint32_t deadlocked = reduce_graph(j, EDGES_SEEN);
+    if (deadlocked == NONE32)
         return DEADLOCK_NONE;
-    if (o->events >= end || o->broken)
+    if (copy->events >= last_event || copy->broken)
         return DEADLOCK_UNDECIDED;
-    report_cycle(j, client, v);
+    report_cycle(j, first_of_cycle(j, deadlocked), verdict);
     return DEADLOCK_FOUND;
 }

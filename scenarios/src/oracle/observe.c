@@ -1,14 +1,27 @@
 /* SPDX-License-Identifier: MIT
  *
- * observe.c - a run that the judge plays event by event, to see when a program makes a change or ends a round.
+ * observe.c - single-steps a run, to see when a program makes a change or ends a round. result_part.h defines the
+ * words.
  *
- * The observer compares each client's instruction before and after an event. A client that has moved to just behind its
- * step has succeeded. The findings are in `struct observer` (result_part.h) until the next event. Idle periods are
- * fast-forwarded.
+ * The observer compares each client's instruction before and after an event. Example: a client was at a `write`, which
+ * is instruction 7. If it is now at 8, the write has succeeded. If it is anywhere else, the write has failed.
+ *
+ * What must stay true:
+ *  1. What an event did is in `struct observer` only until the next event.
+ *  2. Whoever restores the run, or changes it from outside, calls observer_moved(). Else that would look like a step.
+ *  3. The run has no end of its own. Idle periods are fast-forwarded, so its timers still expire.
  */
 #include "model/program/graph.h"
 #include "model/tables/statement.h"
-#include "scenarios/src/oracle/result_part.h"
+#include "scenarios/src/oracle/observe_part.h"
+
+/* In a plain run, the workers wait for sim_start(), and all other processes begin as the case says. */
+static ns plain_start_time(const struct result_judge *j, uint32_t process)
+{
+    if (j->is_worker[process])
+        return NS_NEVER;
+    return j->c->sim.begins != NULL ? j->c->sim.begins[process] : 0;
+}
 
 bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
 {
@@ -22,15 +35,18 @@ bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
     o->flow.apart = false; /* else an idle run would end at once, and its leases would not run out */
     o->roles = j->subjects.roles;
     o->asks = j->asks_of_step;
-    for (uint32_t i = 0; i < j->c->sim.n_processes && plain; i++)
-        begins[i] = j->is_worker[i] ? NS_NEVER : j->c->sim.begins != NULL ? j->c->sim.begins[i] : 0;
+    if (plain)
+        for (uint32_t process = 0; process < j->c->sim.n_processes; process++)
+            begins[process] = plain_start_time(j, process);
     const struct reference_run how = {&o->flow, o->roles, plain};
     o->r = RUN_NEW(CASE_COMPILED(j->c), .faults.begins = plain ? begins : NULL, .end = ENDS_NEVER,
                    .rules = JUDGED_AS_REFERENCE(&how), .reads.what = FOR_STATES);
-    if (o->r != NULL)
-        observer_reset(o);
-    j->arena.failed |= o->r == NULL;
-    return o->r != NULL;
+    if (o->r == NULL) {
+        j->arena.failed = true;
+        return false;
+    }
+    observer_reset(o);
+    return true;
 }
 
 void observer_reset(struct observer *o)
@@ -47,63 +63,75 @@ void observer_moved(struct observer *o)
     query_restored(o->r->sim);
     idle_begin(&o->r->idler);
     idle_look_later(&o->r->idler, o->r->sim);
-    for (uint16_t i = 0; i < (uint16_t)o->r->model.n_clients; i++)
-        o->step[i] = query_step(o->r->sim, i);
+    for (uint16_t client = 0; client < (uint16_t)o->r->model.n_clients; client++)
+        o->step[client] = query_step(o->r->sim, client);
 }
 
 ns observer_later(const struct observer *o, ns by)
 {
-    return by < NS_MAX - 1 - sim_now(o->r->sim) ? sim_now(o->r->sim) + by : NS_MAX - 1;
+    const ns now = sim_now(o->r->sim);
+    return by < END_OF_TIME - now ? now + by : END_OF_TIME;
 }
 
 /* Returns the locks that the successful step at pc has obtained. A script can succeed without getting its lock. */
-static uint64_t served_by(const struct observer *o, uint16_t client, uint32_t pc)
+static uint64_t locks_obtained(const struct observer *o, uint16_t client, uint32_t pc)
 {
-    uint64_t served = o->asks[pc];
-    for (uint64_t left = step_is_script(&o->r->model, &o->r->model.code[pc]) ? served : 0; left != 0; left &= left - 1)
-        if (!query_has(o->r->sim, client, lowest_bit(left)))
-            served &= ~(UINT64_C(1) << lowest_bit(left));
-    return served;
+    if (!step_is_script(&o->r->model, &o->r->model.code[pc]))
+        return o->asks[pc];
+    uint64_t obtained = 0;
+    for (uint64_t left = o->asks[pc]; left != 0; left &= left - 1)
+        if (query_has(o->r->sim, client, lowest_bit(left)))
+            obtained |= UINT64_C(1) << lowest_bit(left);
+    return obtained;
 }
 
-static void look(struct observer *o)
+/* The client has just moved from one instruction to another. */
+static void note_move(struct observer *o, uint16_t client, uint32_t from, uint32_t to)
 {
-    for (uint16_t i = 0; i < (uint16_t)o->r->model.n_clients; i++) {
-        uint32_t before = o->step[i];
-        o->step[i] = query_step(o->r->sim, i);
-        if (before == NONE32 || o->step[i] == before)
-            continue;
-        uint32_t behind = (uint32_t)(step_parts_end(&o->r->model, &o->r->model.code[before]) - o->r->model.code);
-        if (o->step[i] == behind) {
-            o->served |= served_by(o, i, before);
-            o->done_by = i;
-            o->done = before;
-        }
-        if (!(o->roles[before] & (STEP_CHANGES | STEP_ENDS_ROUND)))
-            continue;
-        o->client = i;
-        o->pc = before;
-        o->succeeded = o->step[i] == (o->roles[before] & STEP_CHANGES ? behind : o->r->model.code[before].jump);
+    const struct model_plan *plan = &o->r->model;
+    const struct instr *step = &plan->code[from];
+    const bool is_just_behind = to == (uint32_t)(step_parts_end(plan, step) - plan->code);
+    if (is_just_behind) {
+        o->served |= locks_obtained(o, client, from);
+        o->done_by = client;
+        o->done = from;
+    }
+    if (o->roles[from] & (STEP_CHANGES | STEP_ENDS_ROUND)) {
+        const bool begins_next_round = to == step->jump;
+        o->client = client;
+        o->pc = from;
+        o->succeeded = o->roles[from] & STEP_CHANGES ? is_just_behind : begins_next_round;
+    }
+}
+
+static void note_moves(struct observer *o)
+{
+    for (uint16_t client = 0; client < (uint16_t)o->r->model.n_clients; client++) {
+        const uint32_t from = o->step[client], to = query_step(o->r->sim, client);
+        o->step[client] = to;
+        if (from != NONE32 && to != from)
+            note_move(o, client, from, to);
     }
 }
 
 bool observer_step(struct observer *o, ns until)
 {
-    struct run *r = o->r;
+    struct run *run = o->r;
     o->client = o->done_by = NONE16;
-    if (until < sim_now(r->sim))
+    if (until < sim_now(run->sim))
         return false;
-    r->lasts_until = until;
-    sim_end_at(r->sim, until);
-    if (sim_steps(r->sim) >= r->idler.from)
-        (void)idle_look(&r->idler, &r, 1, IDLE_SKIPPED, r->awaited);
+    run->lasts_until = until;
+    sim_end_at(run->sim, until);
+    if (sim_steps(run->sim) >= run->idler.from)
+        (void)idle_look(&run->idler, &run, 1, IDLE_SKIPPED, run->awaited);
     o->events++;
-    if (run_event(r)) {
-        look(o);
+    const bool has_played = run_event(run);
+    if (has_played) {
+        note_moves(o);
         return true;
     }
-    o->broken = r->end != END_IDLE && r->end != END_HORIZON;
-    if (!o->broken && sim_now(r->sim) < until && until <= sim_next_at(r->sim))
-        sim_pass_time(r->sim, until);
+    o->broken = run->end != END_IDLE && run->end != END_HORIZON;
+    if (!o->broken && sim_now(run->sim) < until && until <= sim_next_at(run->sim))
+        sim_pass_time(run->sim, until);
     return false;
 }

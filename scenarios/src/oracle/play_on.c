@@ -1,37 +1,48 @@
 /* SPDX-License-Identifier: MIT
  *
- * play_on.c - continues a copy of a run that has ended, to see what would come of it. result_part.h defines the words.
+ * play_on.c - continues a copy of a run that has ended, until it is quiescent. result_part.h defines the words.
  *
  * A run can end with work missing for two reasons, and neither is taken on trust:
  *
- *  1. It ended too soon. play_until_settled() lets a copy go on, and the oracle judges that copy instead.
- *  2. A fault never ends, or the workers are gone. recover() removes that obstacle in a copy, as an operator would.
+ *   - It ended too soon. play_until_settled() lets a copy go on, and the oracle judges that copy instead.
+ *   - A fault never ends, or the workers are gone. recover() removes that obstacle in a copy, as an operator would.
  *     Only if the work is then done can the run be excused (model/plan/excuse.h).
  *
  * Example: a worker takes 10 from one account, and the server of its audit log dies for good. If the worker retries, it
  * finishes the transfer once the copy has restarted that server. If it has given up, nobody does.
+ *
+ * What must stay true:
+ *  1. The judged run is never changed, and no further fault strikes in its copy.
+ *  2. A copy that meets a limit shows nothing, unless only requests have piled up: see has_only_piled_up().
  */
 #include <stdlib.h>
 
 #include "model/program/graph.h"
 #include "model/queries/own_rule.h"
 #include "model/tables/statement.h"
-#include "scenarios/src/oracle/result_part.h"
+#include "scenarios/src/oracle/observe_part.h"
 
-#define SETTLE_EVENTS (10 * (uint64_t)QUIET_EVENTS)
-
-bool copy_run(struct result_judge *j, struct sim *s, struct observer *into)
+/* Takes twice the size, so that a slightly larger snapshot needs no new buffer. */
+static void make_room_for_snapshot(struct result_judge *j, size_t size)
 {
-    const size_t size = sim_snapshot_size(s);
-    if (size > j->snapshot_size) {
-        free(j->snapshot);
-        j->snapshot = malloc(2 * size);
-        j->snapshot_size = j->snapshot == NULL ? 0 : 2 * size;
-        j->arena.failed |= j->snapshot == NULL;
-    }
-    if (j->arena.failed || (into->r == NULL && !observer_begin(into, j, false)))
+    if (size <= j->snapshot_size)
+        return;
+    free(j->snapshot);
+    j->snapshot = malloc(2 * size);
+    j->snapshot_size = j->snapshot == NULL ? 0 : 2 * size;
+    j->arena.failed |= j->snapshot == NULL;
+}
+
+bool copy_run(struct result_judge *j, struct sim *sim, struct observer *into)
+{
+    const size_t size = sim_snapshot_size(sim);
+    make_room_for_snapshot(j, size);
+    if (!j->arena.failed && into->r == NULL)
+        (void)observer_begin(into, j, false);
+    if (j->arena.failed)
         return false;
-    sim_snapshot(s, j->snapshot, size);
+    ASSERT(into->r != NULL);
+    sim_snapshot(sim, j->snapshot, size);
     sim_restore(into->r->sim, j->snapshot);
     sim_cancel_faults(into->r->sim);
     query_wake_polls(into->r->sim);
@@ -41,149 +52,212 @@ bool copy_run(struct result_judge *j, struct sim *s, struct observer *into)
 
 /* --- until the result is final ---------------------------------------------------------------------------------- */
 
+/* What a copy is played for. It ends when its result is final, or earlier if `line` comes true. */
+struct goal {
+    ns not_before;               /* no result counts as final before this time */
+    const struct own_line *line; /* an `at end` line, or NULL */
+};
+
+struct played {
+    bool reached_goal; /* false: it met a limit, or there was no memory */
+    ns changed_at;     /* when its result last changed; 0: it did not */
+};
+
+static bool line_holds(const struct observer *copy, const struct own_line *line)
+{
+    return line != NULL && own_end_line_holds(copy->r->sim, line);
+}
+
 /* Whether time alone will still bring something: the end of a fault, or a late message. A request that a server has
  * not answered does not count, because a primary may wait for its standby for ever. */
-static bool awaits_something(const struct result_judge *j, struct sim *s)
+static bool awaits_something(const struct result_judge *j, struct sim *sim)
 {
-    return sim_faults_outstanding(s) ||
-           (!sim_impaired_among(s, ALL_PROCESSES, CONDITION_SLOW) && message_is_late(j, s));
-}
-
-static bool line_holds(const struct observer *o, const struct own_line *line)
-{
-    return line != NULL && own_end_line_holds(o->r->sim, line);
-}
-
-/* When to ask again whether the run still awaits something. */
-static ns next_look(const struct result_judge *j, const struct observer *o, ns least)
-{
-    const ns next = sim_next_at(o->r->sim), soon = observer_later(o, j->flow->longest);
-    const ns at = least > soon && least < NS_MAX ? least : soon;
-    return next > at && next != NS_NEVER ? next : at;
-}
-
-/* Plays until the result has not changed for the time to recover, and not before `least`. With a line, it stops as soon
- * as that is true. *changed_at gets the time of each change. False: the run met a limit first. */
-static bool play_until_quiet(struct result_judge *j, struct observer *o, ns least, const struct own_line *line,
-                             ns *changed_at)
-{
-    struct sim *s = o->r->sim;
-    struct result *now = &j->scratch[0];
-    const uint64_t end = o->events + SETTLE_EVENTS;
-    /* Read only once, because a program that restarts itself again and again moves this time on for ever. */
-    least = query_faults_end(s) > least ? query_faults_end(s) : least;
-    result_read(&j->subjects, s, now);
-    for (bool is_quiet = false; !is_quiet;) {
-        const uint64_t hash = now->hash;
-        is_quiet = !awaits_something(j, s) && sim_now(s) >= least;
-        const ns until = is_quiet ? observer_later(o, time_to_recover(j, s)) : next_look(j, o, least);
-        for (bool more = true; more && now->hash == hash;) {
-            if (line_holds(o, line))
-                return true;
-            more = observer_step(o, until);
-            if (o->broken || o->events > end)
-                return false;
-            if (!more || o->client != NONE16)
-                result_read(&j->subjects, s, now);
-        }
-        *changed_at = now->hash != hash ? sim_now(s) : *changed_at;
-        is_quiet &= now->hash == hash;
-    }
-    return true;
-}
-
-/* While a server is gone for good, requests or restarts pile up until the run meets a limit. Nothing more comes of
- * those, so the copy then stops at the last change of its result. */
-static bool play_copy(struct result_judge *j, struct sim *s, struct observer *o, ns least, const struct own_line *line,
-                      ns *changed_at)
-{
-    *changed_at = 0;
-    if (!copy_run(j, s, o))
-        return false;
-    if (play_until_quiet(j, o, least, line, changed_at))
+    if (sim_faults_outstanding(sim))
         return true;
-    const bool has_piled_up = faults_last(j, o->r->sim, false) && !awaits_something(j, o->r->sim) &&
-                              *changed_at - sim_now(s) < (sim_now(o->r->sim) - sim_now(s)) / 2;
-    if (!has_piled_up || !copy_run(j, s, o))
-        return false;
-    while (sim_faults_outstanding(o->r->sim) ? observer_step(o, NS_MAX - 1) : observer_step(o, *changed_at))
-        continue;
-    return !o->broken;
+    return !sim_impaired_among(sim, ALL_PROCESSES, CONDITION_SLOW) && message_is_late(j, sim);
 }
 
-bool play_until_settled(struct result_judge *j, struct sim *s, struct observer *into, ns *changed_at)
+/* When to ask awaits_something() again: after the longest timer, at `not_before`, or at the next event, whichever is
+ * last. */
+static ns next_check(const struct result_judge *j, const struct observer *copy, ns not_before)
 {
-    return play_copy(j, s, into, 0, NULL, changed_at);
+    const ns next_event = sim_next_at(copy->r->sim);
+    ns at = observer_later(copy, j->flow->longest);
+    if (not_before > at && not_before < NS_MAX)
+        at = not_before;
+    if (next_event > at && next_event != NS_NEVER)
+        at = next_event;
+    return at;
+}
+
+enum stop { STOP_AT_TIME, STOP_AT_CHANGE, STOP_LINE_HOLDS, STOP_AT_LIMIT };
+
+/* `result` is that of the copy, both before and after. */
+static enum stop play_until_change(const struct result_judge *j, struct observer *copy, struct play_limit limit,
+                                   const struct own_line *line, struct result *result)
+{
+    const uint64_t hash_before = result->hash;
+    for (;;) {
+        if (line_holds(copy, line))
+            return STOP_LINE_HOLDS;
+        const bool time_is_up = !observer_step(copy, limit.until);
+        if (copy->broken || copy->events >= limit.events)
+            return STOP_AT_LIMIT;
+        if (time_is_up || copy->client != NONE16)
+            result_read(&j->subjects, copy->r->sim, result);
+        if (result->hash != hash_before)
+            return STOP_AT_CHANGE;
+        if (time_is_up)
+            return STOP_AT_TIME;
+    }
+}
+
+/* A result is final if nothing is awaited, and it then stays the same for time_to_recover(). */
+static struct played play_to_goal(struct result_judge *j, struct observer *copy, struct goal goal)
+{
+    struct sim *sim = copy->r->sim;
+    struct result *result = &j->scratch[0];
+    const uint64_t too_many_events = copy->events + SETTLE_EVENTS + 1;
+    /* Read only once, because a program that restarts itself again and again moves this time on for ever. */
+    const ns faults_end = query_faults_end(sim);
+    const ns not_before = faults_end > goal.not_before ? faults_end : goal.not_before;
+    ns changed_at = 0;
+    result_read(&j->subjects, sim, result);
+    for (;;) {
+        const bool may_be_final = !awaits_something(j, sim) && sim_now(sim) >= not_before;
+        const ns until = may_be_final ? observer_later(copy, time_to_recover(j, sim)) : next_check(j, copy, not_before);
+        const struct play_limit limit = {until, too_many_events};
+        const enum stop stop = play_until_change(j, copy, limit, goal.line, result);
+        if (stop == STOP_AT_LIMIT)
+            return (struct played){.reached_goal = false, .changed_at = changed_at};
+        if (stop == STOP_LINE_HOLDS || (stop == STOP_AT_TIME && may_be_final))
+            return (struct played){.reached_goal = true, .changed_at = changed_at};
+        if (stop == STOP_AT_CHANGE)
+            changed_at = sim_now(sim);
+    }
+}
+
+/* While a server is gone for good, requests or restarts pile up until the copy meets a limit. Nothing more comes of
+ * those, if the result has not changed in the second half of the copy's time. */
+static bool has_only_piled_up(const struct result_judge *j, struct sim *copy, ns copied_at, ns changed_at)
+{
+    const bool changed_in_second_half = changed_at - copied_at >= (sim_now(copy) - copied_at) / 2;
+    return faults_last(j, copy, false) && !awaits_something(j, copy) && !changed_in_second_half;
+}
+
+/* Plays a new copy past the ends of its faults, and to this time. False: it is broken, or there is no memory. */
+static bool play_copy_until(struct result_judge *j, struct sim *sim, struct observer *copy, ns time)
+{
+    const bool is_copied = copy_run(j, sim, copy);
+    if (!is_copied)
+        return false;
+    for (bool goes_on = true; goes_on;) {
+        const ns until = sim_faults_outstanding(copy->r->sim) ? END_OF_TIME : time;
+        goes_on = observer_step(copy, until);
+    }
+    return !copy->broken;
+}
+
+static struct played play_copy_to_goal(struct result_judge *j, struct sim *sim, struct observer *copy, struct goal goal)
+{
+    const bool is_copied = copy_run(j, sim, copy);
+    if (!is_copied)
+        return (struct played){.reached_goal = false};
+    struct played played = play_to_goal(j, copy, goal);
+    if (!played.reached_goal && has_only_piled_up(j, copy->r->sim, sim_now(sim), played.changed_at))
+        played.reached_goal = play_copy_until(j, sim, copy, played.changed_at);
+    return played;
+}
+
+bool play_until_settled(struct result_judge *j, struct sim *sim, struct observer *into, ns *changed_at)
+{
+    const struct played played = play_copy_to_goal(j, sim, into, (struct goal){0});
+    *changed_at = played.changed_at;
+    return played.reached_goal;
 }
 
 /* --- recovery ---------------------------------------------------------------------------------------------------- */
 
-bool worker_claims_jobs(const struct model_plan *p, uint16_t process)
+bool worker_claims_jobs(const struct model_plan *plan, uint16_t process)
 {
-    for (uint32_t client = 0; client < p->n_clients; client++) {
-        const struct ids code = program_code(p, client);
-        for (uint32_t pc = code.first; process_of_client(p, client) == process && pc < code.first + code.n; pc++)
-            if (step_claims_job(p, &p->code[pc]))
+    for (uint32_t client = 0; client < plan->n_clients; client++) {
+        if (process_of_client(plan, client) != process)
+            continue;
+        const struct ids code = program_code(plan, client);
+        for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
+            if (step_claims_job(plan, &plan->code[pc]))
                 return true;
     }
     return false;
 }
 
-static bool has_ended(struct sim *s, uint16_t process)
+static bool main_program_has_ended(struct sim *sim, uint16_t process)
 {
-    const struct model_plan *p = sim_model_plan(s);
-    return query_step(s, p->actor_of[p->sim->processes[process].first_thread].client) == NONE32;
+    const struct model_plan *plan = sim_model_plan(sim);
+    return query_step(sim, plan->actor_of[plan->sim->processes[process].first_thread].client) == NONE32;
 }
 
 /* A one-off worker stays down, because nobody would send its request again. So does a replica that another has
  * replaced, and whatever a program has switched off. */
-static bool would_be_restarted(const struct result_judge *j, struct sim *s, uint16_t process)
+static bool operator_would_restart(const struct result_judge *j, struct sim *sim, uint16_t process)
 {
-    const struct model_plan *p = &j->c->model;
-    const uint16_t replica = replica_on_machine(p, p->sim->processes[process].machine);
-    if (sim_is_off(s, process) || query_restarts_itself(s, process))
+    const struct model_plan *plan = &j->c->model;
+    if (sim_is_off(sim, process) || query_restarts_itself(sim, process))
         return false;
-    if (replica != NONE16)
-        return query_writer(s, p->replicas[replica].set) == NONE16 || !replica_is_primary(p, s, replica);
-    return !is_worker(p, process) || j->flow->is_service[process] || !j->is_worker[process];
+    const uint16_t replica = replica_on_machine(plan, plan->sim->processes[process].machine);
+    if (replica != NONE16) {
+        const bool some_primary_serves = query_writer(sim, plan->replicas[replica].set) != NONE16;
+        const bool is_replaced = some_primary_serves && replica_is_primary(plan, sim, replica);
+        return !is_replaced;
+    }
+    const bool is_one_off = is_worker(plan, process) && !j->flow->is_service[process] && j->is_worker[process];
+    return !is_one_off;
 }
 
-static bool starts_again(const struct result_judge *j, struct sim *s, uint16_t process, enum remedy how)
+static bool remedy_restarts(const struct result_judge *j, struct sim *sim, uint16_t process, enum remedy how)
 {
     if (how == REMEDY_START_PARTNERS)
-        return (own_rules_too_early(s) & process_bit(process)) != 0;
-    if (!sim_process_up(s, process))
-        return would_be_restarted(j, s, process);
-    return how == REMEDY_START_CLAIMERS && worker_claims_jobs(&j->c->model, process) && has_ended(s, process);
+        return (own_rules_too_early(sim) & process_bit(process)) != 0;
+    if (!sim_process_up(sim, process))
+        return operator_would_restart(j, sim, process);
+    return how == REMEDY_START_CLAIMERS && worker_claims_jobs(&j->c->model, process) &&
+           main_program_has_ended(sim, process);
 }
 
-/* Returns when the requests that a slow server has put off are answered. */
-static ns apply(struct result_judge *j, struct observer *o, enum remedy how)
+/* Ends the faults, restarts what the remedy says, and plays on. `line` is as in struct goal. False: it met a limit. */
+static bool play_with_remedy(struct result_judge *j, struct observer *copy, enum remedy how,
+                             const struct own_line *line)
 {
-    struct sim *s = o->r->sim;
-    const ns answered = observer_later(o, sim_end_faults(s));
+    ASSERT(how != REMEDY_NONE);
+    struct sim *sim = copy->r->sim;
+    const ns late_answers_take = sim_end_faults(sim);
+    const struct goal goal = {.not_before = observer_later(copy, late_answers_take), .line = line};
     for (uint16_t process = 0; process < (uint16_t)j->c->sim.n_processes; process++) {
-        if (!starts_again(j, s, process, how))
+        if (!remedy_restarts(j, sim, process, how))
             continue;
-        sim_switch_off(s, process, NS_NEVER, 0);
-        sim_restart(s, process, 0);
+        sim_switch_off(sim, process, NS_NEVER, 0);
+        sim_restart(sim, process, 0);
     }
-    observer_moved(o);
-    return answered;
+    observer_moved(copy);
+    return play_to_goal(j, copy, goal).reached_goal;
 }
 
-bool recover(struct result_judge *j, struct observer *o, enum remedy how)
+bool recover(struct result_judge *j, struct observer *copy, enum remedy how)
 {
-    return play_until_quiet(j, o, apply(j, o, how), NULL, &(ns){0});
+    return play_with_remedy(j, copy, how, NULL);
 }
 
-bool result_line_comes_true(struct result_judge *j, struct sim *s, const struct own_line *l, enum remedy how)
+bool result_line_comes_true(struct result_judge *j, struct sim *sim, const struct own_line *line, enum remedy how)
 {
-    struct observer *o = &j->later;
-    ns changed_at;
-    bool is_known = play_copy(j, s, o, how == REMEDY_NONE ? sim_now(s) + own_rules_last_start(s) : 0, l, &changed_at);
-    if (is_known && !line_holds(o, l) && how != REMEDY_NONE)
-        is_known = play_until_quiet(j, o, apply(j, o, how), l, &changed_at);
+    struct observer *copy = &j->later;
+    struct goal goal = {.line = line};
+    if (how == REMEDY_NONE)
+        goal.not_before = sim_now(sim) + own_rules_last_start(sim);
+    bool is_known = play_copy_to_goal(j, sim, copy, goal).reached_goal;
+    if (is_known && !line_holds(copy, line) && how != REMEDY_NONE)
+        is_known = play_with_remedy(j, copy, how, line);
     j->has_unknown_line |= !is_known;
-    return !j->arena.failed && (!is_known || line_holds(o, l));
+    if (j->arena.failed)
+        return false;
+    return !is_known || line_holds(copy, line);
 }

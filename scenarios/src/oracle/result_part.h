@@ -48,7 +48,8 @@
  *     roles.c          control-flow analysis: changes, rounds and failure handlers
  *     observe.c        plays the oracle's own runs event by event
  *     play_on.c        continues a run that ended too soon, or during an outage
- *     probe.c          finds data that never settles, and runs that are stuck
+ *     probe.c          finds data that never settles, and work that a restart repeats
+ *     stuck.c          finds workers that ask for a lock, a job or a primary for ever
  *     deadlock.c       finds workers that wait for each other
  *     two_leaders.c    finds a split-brain that outlasts the faults
  *     stated.c         lets the file's requirements judge in place of the comparison
@@ -157,6 +158,7 @@ bool requirements_mention(const struct result_judge *j, struct ids words); /* wh
 void leave_out_for_peers(struct result_judge *j);
 bool table_is_at_node(const struct model_plan *p, uint32_t table);
 bool expr_adds(const struct model_plan *p, uint32_t expr);
+/* Whether the side effect has the same key in every attempt, so that the rule effect-once checks it. */
 bool effect_has_stable_key(const struct subjects *x, const struct instr *k);
 bool step_can_write(const struct model_plan *p, uint32_t pc, uint32_t subject); /* subject comes from step_target() */
 
@@ -207,7 +209,7 @@ void observer_moved(struct observer *o); /* call it after the run's state was re
 bool observer_step(struct observer *o, ns until);
 ns observer_later(const struct observer *o, ns by); /* a time that far ahead, or the end of time */
 
-/* --- probe.c --- */
+/* --- probe.c, stuck.c --- */
 
 #define QUIET_EVENTS 30000 /* a run also counts as settled after this many events without a change */
 #define PROBE_SETTLES 6    /* a probe watches for changes for this many times scope.settle, */
@@ -225,6 +227,7 @@ struct future {
 };
 /* Without `for_jobs`, it ends as soon as nobody is stuck on a lock or primary, and does not tell `job_asker`. */
 struct future probe_future(struct result_judge *j, struct observer *o, bool for_jobs);
+/* False: nobody is stuck on a lock or primary, and probe_future() need not be asked. */
 bool may_be_stuck(const struct result_judge *j, struct sim *s);
 bool some_primary_is_missing(const struct result_judge *j, struct sim *s);
 bool replica_is_primary(const struct model_plan *p, struct sim *s, uint32_t replica);
@@ -232,6 +235,7 @@ bool replica_is_primary(const struct model_plan *p, struct sim *s, uint32_t repl
 bool place_is_down(const struct result_judge *j, struct sim *s, struct result_place place);
 bool is_replica_or_its_programs(const struct model_plan *p, uint32_t process);
 bool message_is_late(const struct result_judge *j, struct sim *s);
+/* Whether a fault is still in effect. With `but_lost_replicas`, a replica that is down does not count. */
 bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas);
 
 /* --- play_on.c --- */
@@ -334,7 +338,7 @@ void deadlock_prepare(struct result_judge *j);
 bool deadlock_is_suspected(struct result_judge *j, struct sim *s);
 /* Continues o, a copy of a run for which deadlock_is_suspected() was true. Fills v if there is a deadlock. */
 enum deadlock deadlock_probe(struct result_judge *j, struct observer *o, struct result_verdict *v);
-ns time_to_recover(const struct result_judge *j, struct sim *s); /* probe.c */
+ns time_to_recover(const struct result_judge *j, struct sim *s); /* stuck.c */
 
 /* --- two_leaders.c --- */
 
