@@ -1,209 +1,271 @@
 /* SPDX-License-Identifier: MIT
  *
- * work.c - see work.h. Two files number their names differently, so a change is identified by a hash of its words.
+ * work.c - a regression test for a fix: see work.h. result_part.h defines the words.
+ *
+ * We list each change that a design makes without faults, with the set of runs that make it. The fix must make it in
+ * those runs too. Example: worker a alone, and all workers in turn, leave db/state at "done". If the fix does so only
+ * with all workers, then a has lost its work.
+ *
+ * What must stay true:
+ *  1. Two files number their names differently, so a change is identified by a hash of its words.
+ *  2. Where the serial runs of the fix meet a limit, no change counts as missing from them.
  */
 #include "scenarios/src/oracle/work.h"
 
 #include <stdlib.h>
 
-#include "scenarios/src/oracle/result_part.h"
+#include "scenarios/src/oracle/observe_part.h"
+#include "scenarios/src/oracle/subjects_part.h"
 
-/* The bits of a set of runs. Bit i is worker i alone, IN_TURN the serial orders of all, and AS_WRITTEN the calm run. */
-#define IN_TURN (1U << RESULT_WORKERS_MAX)
-#define AS_WRITTEN (2U << RESULT_WORKERS_MAX)
-#define MIDWAY (4U << RESULT_WORKERS_MAX) /* any moment of a worker alone; only for what an `always` line reads */
+/* The bits of a set of runs. */
+#define RUN_ALONE(worker) (1U << (worker))
+#define RUN_SERIAL (1U << RESULT_WORKERS_MAX) /* all workers, in each order */
+#define RUN_CALM (2U << RESULT_WORKERS_MAX)
+#define RUN_MIDWAY (4U << RESULT_WORKERS_MAX) /* any moment of a worker alone; only for what an `always` line reads */
+
+#define ANY_CHANGE 0 /* as a `detail` */
 
 struct work_change {
-    uint64_t subject;
-    uint64_t detail; /* its place and new value; 0 stands for any change of the subject */
-    bool is_amount;  /* the value is a count or a computed number */
-    uint32_t runs;   /* the set of runs that make this change */
-    bool is_endless; /* the subject never stops changing, so no result has it */
+    uint64_t subject; /* a hash of its name */
+    uint64_t detail;  /* a hash of its place and new value, or ANY_CHANGE */
+    uint32_t runs;    /* the set of runs that make this change */
+    bool is_amount;   /* the value is a count or a computed number */
+    bool is_endless;  /* the subject never stops changing, so no result has it */
 };
 
 struct work_done {
     struct arena arena;
-    LIST(struct work_change) changes; /* each written subject has an entry with detail 0, even if `runs` is 0 */
-    uint32_t alone;                   /* the runs of single workers */
-    uint32_t unknown;                 /* the runs that came to a limit */
+    LIST(struct work_change) changes; /* each written subject has an entry with ANY_CHANGE, even if `runs` is 0 */
+    uint32_t runs_alone;              /* RUN_ALONE() of each worker */
+    uint32_t runs_at_limit;
 };
 
-static struct work_change *find_change(const struct work_done *w, uint64_t subject, uint64_t detail)
+static struct work_change *find_change(const struct work_done *work, uint64_t subject, uint64_t detail)
 {
-    for (uint32_t i = 0; i < w->changes.n; i++)
-        if (w->changes.row[i].subject == subject && w->changes.row[i].detail == detail)
-            return &w->changes.row[i];
+    for (uint32_t i = 0; i < work->changes.n; i++)
+        if (work->changes.row[i].subject == subject && work->changes.row[i].detail == detail)
+            return &work->changes.row[i];
     return NULL;
 }
 
-static void add_change(struct work_done *w, struct work_change change)
+/* --- the changes of one design ------------------------------------------------------------------------------- */
+
+static void add_change(struct work_done *work, struct work_change change)
 {
-    struct work_change *known = find_change(w, change.subject, change.detail);
+    struct work_change *known = find_change(work, change.subject, change.detail);
     if (known != NULL)
         known->runs |= change.runs;
     else
-        *LIST_ADD(&w->arena, &w->changes) = change;
+        *LIST_ADD(&work->arena, &work->changes) = change;
 }
 
-static uint64_t hash_subject(const struct subjects *x, uint32_t subject)
+static uint64_t hash_subject(const struct subjects *subjects, uint32_t subject)
 {
     char text[PLACE_TEXT_BYTES];
-    subject_text(x, subject, text);
+    subject_text(subjects, subject, text);
     return hash_bytes(text, strlen(text));
 }
 
-static uint64_t hash_value(const struct subjects *x, struct value v)
+static uint64_t hash_value(const struct subjects *subjects, struct value value)
 {
-    if (v.tag != TAG_TEXT)
-        return hash_step(hash_mix(v.tag), (uint64_t)v.v);
-    const char *text = x->p->sim->names->text[v.v];
+    if (value.tag != TAG_TEXT)
+        return hash_step(hash_mix(value.tag), (uint64_t)value.v);
+    const char *text = subjects->p->sim->names->text[value.v];
     return hash_bytes(text, strlen(text));
 }
 
-/* Whether the value is a count or a computed number. A number that only gets constants is a state, like a text. */
-static bool is_amount(const struct subjects *x, const struct result_pair *pair)
+static uint64_t hash_detail(const struct subjects *subjects, struct result_entry entry)
 {
-    const struct model_plan *p = x->p;
-    if (pair->place.kind != PLACE_KEY && pair->place.kind != PLACE_CELL)
-        return pair->place.kind != PLACE_ROW;
-    uint32_t wanted = subject_of_place(x, pair->place), subject, expr;
-    for (uint32_t pc = 0; pc < p->n_code && pair->a.tag == TAG_INT; pc++)
-        for (uint32_t cursor = 0; (subject = step_target(x, &p->code[pc], &cursor, &expr)) != NONE32;)
-            if (subject == wanted && expr != NONE32 &&
-                (p->exprs[expr].code != EX_CONST || p->exprs[expr + 1].code != EX_END))
+    const uint64_t key = hash_value(subjects, (struct value){entry.place.key, entry.place.tag});
+    return hash_step(hash_step(key, entry.place.kind), hash_value(subjects, entry.value));
+}
+
+static bool gets_computed_value(const struct subjects *subjects, uint32_t subject)
+{
+    const struct model_plan *plan = subjects->p;
+    for (uint32_t pc = 0; pc < plan->n_code; pc++)
+        for (struct written written = {0}; next_written(subjects, &plan->code[pc], &written);)
+            if (written.subject == subject && written.expr != NONE32 && !expr_is_constant(plan, written.expr))
                 return true;
     return false;
 }
 
+/* Whether the value is a count or a computed number. A number that only gets constants is a state, like a text. */
+static bool is_amount(const struct subjects *subjects, struct result_entry entry)
+{
+    switch ((enum place_kind)entry.place.kind) {
+    case PLACE_KEY:
+    case PLACE_CELL:
+        return entry.value.tag == TAG_INT && gets_computed_value(subjects, subject_of_place(subjects, entry.place));
+    case PLACE_ROW: return false;
+    default: return true;
+    }
+}
+
 /* A fix may give a side effect a key, so its keys are counted together. */
-static struct result_pair effect_total(const struct result *r, uint16_t name)
+static struct result_entry effect_total(const struct result *result, name_id effect)
 {
-    struct result_pair total = {.place = {.kind = PLACE_EFFECT, .index = name}, .a = {0, TAG_INT}};
-    for (uint32_t i = 0; i < r->n; i++)
-        if (r->entry[i].place.kind == PLACE_EFFECT && r->entry[i].place.index == name)
-            total.a.v += r->entry[i].value.v;
-    return total;
+    return (struct result_entry){{.kind = PLACE_EFFECT, .index = effect}, {result_effects(result, effect), TAG_INT}};
 }
 
-static void add_result(struct work_done *w, const struct result_judge *j, const struct result *end, uint32_t run)
+/* Adds each place in which the result of this run differs from the initial data. */
+static void add_result(struct work_done *work, const struct result_judge *j, const struct result *result, uint32_t run)
 {
-    const struct subjects *x = &j->subjects;
+    const struct subjects *subjects = &j->subjects;
     struct result_pair pair;
-    for (uint32_t i = 0, k = 0; result_next_pair(end, &j->at_start, &i, &k, &pair);) {
-        const bool is_watched = x->traits[subject_of_place(x, pair.place)] & TRAIT_MARKED;
-        if (!result_pair_differs(&pair) || (run == MIDWAY && (!is_watched || pair.place.kind == PLACE_EFFECT)))
+    for (uint32_t i = 0, k = 0; result_next_pair(result, &j->at_start, &i, &k, &pair);) {
+        if (!result_pair_differs(&pair))
             continue;
-        if (pair.place.kind == PLACE_EFFECT)
-            pair = effect_total(end, pair.place.index);
-        uint64_t subject = hash_subject(x, subject_of_place(x, pair.place));
-        uint64_t place = hash_step(hash_value(x, (struct value){pair.place.key, pair.place.tag}), pair.place.kind);
-        add_change(w, (struct work_change){.subject = subject, .runs = run});
-        add_change(w, (struct work_change){.subject = subject,
-                                           .detail = hash_step(place, hash_value(x, pair.a)),
-                                           .is_amount = is_amount(x, &pair),
-                                           .runs = run});
+        const uint32_t subject = subject_of_place(subjects, pair.place);
+        const bool is_effect = pair.place.kind == PLACE_EFFECT;
+        const bool matters_midway = subjects->traits[subject] & TRAIT_MARKED && !is_effect;
+        if (run == RUN_MIDWAY && !matters_midway)
+            continue;
+        struct result_entry entry = {pair.place, pair.a};
+        if (is_effect)
+            entry = effect_total(result, pair.place.index);
+        const uint64_t name = hash_subject(subjects, subject);
+        add_change(work, (struct work_change){.subject = name, .detail = ANY_CHANGE, .runs = run});
+        add_change(work, (struct work_change){.subject = name,
+                                              .detail = hash_detail(subjects, entry),
+                                              .runs = run,
+                                              .is_amount = is_amount(subjects, entry)});
     }
 }
 
-static void add_runs(struct work_done *w, struct result_judge *j, const struct start_set *starts, uint32_t run)
+static void add_serial_runs(struct work_done *work, struct result_judge *j, const struct start_set *starts,
+                            uint32_t run)
 {
-    const struct references *r = references_of(j, starts, SERIAL_WHOLE);
-    if (r == NULL)
+    const struct references *references = references_of(j, starts, SERIAL_WHOLE);
+    if (references == NULL)
         return;
-    if (r->incomplete[SERIAL_WHOLE])
-        w->unknown |= run;
-    for (uint32_t i = 0; i < r->n_whole; i++)
-        add_result(w, j, &r->list.row[i].result, run);
+    if (references->incomplete[SERIAL_WHOLE])
+        work->runs_at_limit |= run;
+    for (uint32_t i = 0; i < references->n_whole; i++)
+        add_result(work, j, &references->list.row[i].result, run);
 }
 
-static void add_values_midway(struct work_done *w, struct result_judge *j, uint16_t process)
+/* Plays the worker alone, and adds the result after each of its changes. */
+static void add_values_midway(struct work_done *work, struct result_judge *j, uint16_t process)
 {
-    struct observer *o = &j->plain;
-    const uint64_t end = o->events + QUIET_EVENTS;
-    observer_reset(o);
-    sim_start(o->r->sim, process);
-    for (ns until = observer_later(o, j->scope.settle); o->events < end && observer_step(o, until);) {
-        if (o->client == NONE16 || !(o->roles[o->pc] & STEP_CHANGES))
+    struct observer *plain = &j->plain;
+    observer_reset(plain);
+    sim_start(plain->r->sim, process);
+    const struct play_limit limit = limit_from_now(plain, j->scope.settle, QUIET_EVENTS);
+    while (observer_next(plain, limit)) {
+        if (!observer_saw_change(plain))
             continue;
-        result_read(&j->subjects, o->r->sim, &j->scratch[0]);
-        add_result(w, j, &j->scratch[0], MIDWAY);
+        result_read(&j->subjects, plain->r->sim, &j->scratch[0]);
+        add_result(work, j, &j->scratch[0], RUN_MIDWAY);
     }
 }
 
-static void find_work(struct work_done *w, struct result_judge *j)
+static void add_written_subjects(struct work_done *work, const struct subjects *subjects)
 {
-    const struct subjects *x = &j->subjects;
-    struct start_set all = {0};
-    for (uint32_t i = 0; i < x->n; i++) {
-        bool is_endless = x->left_out[i] == LEFT_UNSETTLED;
-        if (x->left_out[i] == LEFT_IN || is_endless)
-            add_change(w, (struct work_change){.subject = hash_subject(x, i),
-                                               .runs = is_endless ? AS_WRITTEN : 0,
-                                               .is_endless = is_endless});
+    for (uint32_t subject = 0; subject < subjects->n; subject++) {
+        const bool is_endless = subjects->left_out[subject] == LEFT_UNSETTLED;
+        if (subjects->left_out[subject] == LEFT_IN || is_endless)
+            add_change(work, (struct work_change){.subject = hash_subject(subjects, subject),
+                                                  .detail = ANY_CHANGE,
+                                                  .runs = is_endless ? RUN_CALM : 0,
+                                                  .is_endless = is_endless});
     }
+}
+
+static void find_work(struct work_done *work, struct result_judge *j)
+{
+    add_written_subjects(work, &j->subjects);
     if (j->scope.settles)
-        add_result(w, j, &j->calm, AS_WRITTEN);
+        add_result(work, j, &j->calm, RUN_CALM);
     /* The serial search has room for only so many workers. */
     if (j->scope.workers > RESULT_WORKERS_MAX)
         return;
-    for (; all.n < j->scope.workers; all.n++) {
-        all.start[all.n].worker = all.n;
-        w->alone |= 1U << all.n;
-        add_runs(w, j, &(struct start_set){.n = 1, .start = {{.worker = all.n}}}, 1U << all.n);
+
+    struct start_set all = {.n = (uint8_t)j->scope.workers};
+    for (uint8_t worker = 0; worker < all.n; worker++) {
+        all.start[worker].worker = worker;
+        work->runs_alone |= RUN_ALONE(worker);
+        add_serial_runs(work, j, &(struct start_set){.n = 1, .start = {{.worker = worker}}}, RUN_ALONE(worker));
     }
-    add_runs(w, j, &all, IN_TURN);
-    for (uint32_t i = 0; i < all.n && mark_always_read(j); i++)
-        add_values_midway(w, j, j->worker[i]);
+    add_serial_runs(work, j, &all, RUN_SERIAL);
+
+    const bool has_always_line = mark_always_read(j);
+    if (has_always_line)
+        for (uint8_t worker = 0; worker < all.n; worker++)
+            add_values_midway(work, j, j->worker[worker]);
+}
+
+/* NULL: no memory. */
+static struct work_done *work_done_by(struct result_judge *j)
+{
+    struct work_done *work = calloc(1, sizeof *work);
+    if (work == NULL)
+        return NULL;
+    j->keeps_all_references = true;
+    find_work(work, j);
+    if (work->arena.failed || j->arena.failed) {
+        work_done_free(work);
+        return NULL;
+    }
+    return work;
 }
 
 struct work_done *work_done_new(const struct compiled *c)
 {
     struct result_judge *j = result_judge_new(c);
-    struct work_done *w = j == NULL ? NULL : calloc(1, sizeof *w);
-    if (w != NULL) {
-        j->keeps_all_references = true;
-        find_work(w, j);
-    }
-    if (w != NULL && (w->arena.failed || j->arena.failed)) {
-        work_done_free(w);
-        w = NULL;
-    }
+    if (j == NULL)
+        return NULL;
+    struct work_done *work = work_done_by(j);
     result_judge_free(j);
-    return w;
+    return work;
 }
 
-void work_done_free(struct work_done *w)
+void work_done_free(struct work_done *work)
 {
-    if (w != NULL)
-        arena_free(&w->arena);
-    free(w);
+    if (work != NULL)
+        arena_free(&work->arena);
+    free(work);
+}
+
+/* --- comparing two designs ----------------------------------------------------------------------------------- */
+
+/* Whether the fix need not make this change of the old design at all. */
+static bool is_exempt(const struct work_change *change, const struct work_done *after, enum work_match match)
+{
+    if (change->is_amount && match != WORK_SAME)
+        return true;
+    const struct work_change *subject_in_fix = find_change(after, change->subject, ANY_CHANGE);
+    if (subject_in_fix == NULL)
+        return match == WORK_ALONE;
+    /* A loop that ended with an error in the old design may go on for ever in the new one. */
+    return subject_in_fix->is_endless;
 }
 
 /* Returns the runs in which the fix must make this change too. When workers overlap, a fix may refuse some of them. So
  * the calm run need keep only what does not depend on who wins: a change that each worker makes alone, or a change that
  * never ends. */
-static uint32_t runs_to_keep(const struct work_done *w, const struct work_change *change, enum work_match match)
+static uint32_t runs_required(const struct work_change *change, const struct work_done *before, enum work_match match)
 {
-    uint32_t runs = match == WORK_ALONE ? w->alone : w->alone | IN_TURN | MIDWAY;
-    bool is_by_each = (change->runs & w->alone) == w->alone;
-    if (!change->is_amount && (is_by_each || change->is_endless))
-        runs |= AS_WRITTEN;
+    uint32_t runs = before->runs_alone;
+    if (match != WORK_ALONE)
+        runs |= RUN_SERIAL | RUN_MIDWAY;
+    const bool each_makes_it_alone = (change->runs & before->runs_alone) == before->runs_alone;
+    if (!change->is_amount && (each_makes_it_alone || change->is_endless))
+        runs |= RUN_CALM;
     return change->runs & runs;
 }
 
 bool work_is_kept(const struct work_done *before, const struct work_done *after, enum work_match match)
 {
     for (uint32_t i = 0; i < before->changes.n; i++) {
-        const struct work_change *old = &before->changes.row[i];
-        const struct work_change *subject = find_change(after, old->subject, 0);
-        if (old->is_amount && match != WORK_SAME)
+        const struct work_change *change = &before->changes.row[i];
+        if (is_exempt(change, after, match))
             continue;
-        /* A loop that ended with an error in the old design may go on for ever in the new one. */
-        if (subject == NULL ? match == WORK_ALONE : subject->is_endless)
-            continue;
-        const struct work_change *same = find_change(after, old->subject, old->detail);
-        uint32_t kept = after->unknown | (same == NULL ? 0 : same->runs);
-        if (runs_to_keep(before, old, match) & ~kept)
+        const struct work_change *in_fix = find_change(after, change->subject, change->detail);
+        uint32_t runs_kept = after->runs_at_limit;
+        if (in_fix != NULL)
+            runs_kept |= in_fix->runs;
+        if (runs_required(change, before, match) & ~runs_kept)
             return false;
     }
     return true;

@@ -26,7 +26,8 @@ enum work_match {
 
 /* Plays each worker alone, and all of them in each order. The case has no faults. NULL: no memory. */
 struct work_done *work_done_new(const struct compiled *c);
-void work_done_free(struct work_done *w);
+void work_done_free(struct work_done *work);
+/* Whether the fix, `after`, makes the changes of the original, `before`. */
 bool work_is_kept(const struct work_done *before, const struct work_done *after, enum work_match match);
 
 #endif
