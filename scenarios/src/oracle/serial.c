@@ -599,11 +599,12 @@ static void try_without(struct search *search, const struct branch *branch, uint
 /* Returns the program's `acquire try`, if it has a handler and only timed steps come before it. Else NONE32. */
 static uint32_t first_try(const struct model_plan *p, uint16_t client)
 {
-    const struct instr *k = &p->code[p->clients[client].code];
-    while (step_is(k, HAS_LENGTH))
-        k++;
-    return k->op == OP_ACQUIRE && k->acquire_mode == ACQUIRE_TRY && k->handlers.n > 0 ? (uint32_t)(k - p->code)
-                                                                                      : NONE32;
+    uint32_t pc = p->clients[client].code;
+    while (step_is(&p->code[pc], HAS_LENGTH))
+        pc++;
+    const struct instr *step = &p->code[pc];
+    const bool is_try = step->op == OP_ACQUIRE && instr_acquire_mode(step) == ACQUIRE_TRY;
+    return is_try && step->handlers.n > 0 ? pc : NONE32;
 }
 
 static void hold_running_starts(struct search *search, const struct branch *branch, bool hold)

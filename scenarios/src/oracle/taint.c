@@ -161,7 +161,7 @@ static void taint_step(struct taint *t, const struct instr *k)
     } else if (step_is(k, HAS_SIDE_EFFECT)) {
         spread(t, &t->subject[subject_of_effect(t->x, k->text)], is_tainted(t, k->expr));
     } else if (k->op == OP_SEND) {
-        const struct send_plan *send = &t->x->p->sends[k->send];
+        const struct send_plan *send = &t->x->p->sends[instr_send(k)];
         for (uint32_t i = 0; i < send->n; i++)
             spread(t, &t->field[send->field[i].number], is_tainted(t, send->field[i].expr));
     } else {

@@ -214,7 +214,7 @@ static bool awaits_work(const struct model_plan *p, const struct observer *o, en
     for (uint32_t client = 0; client < p->n_clients; client++) {
         const uint32_t pc = o->step[client];
         if (pc != NONE32 && process_of_client(p, client) == process && p->code[pc].op == OP_RECEIVE &&
-            !p->code[pc].has_limit)
+            !instr_has_limit(&p->code[pc]))
             return true;
     }
     return false;
