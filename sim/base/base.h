@@ -71,7 +71,12 @@ static inline void before_io(void)
 
 extern const char *program_name; /* for suggested commands: a program with a node in C has its own */
 
+/* The playground's page has a limit on its size, and a file and a line are enough to find an assertion. */
+#ifdef __wasi__
+#define ASSERT(x) ((x) ? (void)0 : assert_failed("an assertion", __FILE__, __LINE__))
+#else
 #define ASSERT(x) ((x) ? (void)0 : assert_failed(#x, __FILE__, __LINE__))
+#endif
 
 /* A defensive branch that no input can take: a constant in coverage builds, so that it does
  * not count as an untested branch; an assertion everywhere else. */
