@@ -122,7 +122,7 @@ if [ -n "${SCENARIO:-}" ]; then
 fi
 
 of_lessons=
-mkdir "$work/proofs" && export FENCEPOST_PROOFS="$work/proofs" # see fuzz/check/proofs.c
+mkdir "$work/proofs" && export FENCEPOST_PROOFS="$work/proofs" # see fuzz/check/prove/saved_cells.h
 counted=mixed_fencepost
 if [ "${FULL:-no}" != no ]; then
     counted=fencepost

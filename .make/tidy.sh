@@ -11,6 +11,7 @@
 #               only those above it in the map. A *_part.h is for its own folder and those inside it. Tests are free
 #   judge       the judge, the rules and the history include nothing that knows the kernel or a program: see `stands_alone`
 #   calls       nothing that allocates, prints, or reads the machine, below the places named in `allowed`
+#   safe        in fuzz/, only fuzz/check/prove/proof.c makes a cell safe
 #   types       no float, no 128-bit integer, no type whose size the machine chooses
 #   structs     those that live in the world or the trace assert their size and have no padding
 #   unions      new code reads a member of a union in struct instr only through its function in instr.h
@@ -184,7 +185,14 @@ function chooses_end() {
     if (text !~ /until|end/) return 0
     return text ~ /\(struct until\) ?[{]|struct until [a-z_]+ = [{]|(end|until)\.(horizon|lasts_until) =[^=]/ ||
            (call("until_at") && FILENAME !~ /^fuzz\/(schedules\/settle|shrink\/fault_list)\.c$/) ||
-           (call("space_end_at") && FILENAME !~ /^fuzz\/(schedules\/(space|settle)\.[ch]|check\/counters\.c)$/)
+           (call("space_end_at") && FILENAME !~ /^fuzz\/(schedules\/(space|settle)\.[ch]|check\/prove\/counters\.c)$/)
+}
+
+# Any use of CELL_SAFE but a comparison. cell.h defines it, and verdict.c takes it as the best of several cells.
+function says_safe(    rest) {
+    rest = text
+    gsub(/([=!<>]=|[<>]) CELL_SAFE/, "", rest)
+    return rest ~ /CELL_SAFE/ && FILENAME !~ /^fuzz\/check\/(prove\/proof\.c|base\/cell\.h|answer\/verdict\.c)$/
 }
 
 FNR == 1 {
@@ -244,6 +252,8 @@ length($0) > 120 { breach("longer than 120 columns") }
     if (!is_test(FILENAME) && FILENAME !~ /\/(runner\/(run\.h|run_replay\.c)|options\/front\.c)$/ &&
         word("CASE_(BORROWED|OWNED|BY_INDEX|BY_NAME|PARSED)|FAULTS_(OWN|NONE|OTHER)|(ENDING|JUDGING)_[A-Z]+"))
         breach("the macros of run.h choose the parts of a replay")
+    if (FILENAME ~ /^fuzz\// && !is_test(FILENAME) && says_safe())
+        breach("only cell_make_safe() gives CELL_SAFE")
     if (call("alloca")) breach("alloca")
     if ((call("[a-z]*printf|f?puts|f?putc|putchar|perror|fopen|fread|fwrite|fclose|fflush|scanf|[fs]scanf|gets") || word("FILE|stdout|stderr|stdin")) && !allowed("stdio"))
         breach("stdio")
@@ -298,7 +308,7 @@ done >>"$bad"
 if [ -f model/plan/instr.h ]; then
     sed '/^    union {/,/^    };/{ / any_/!s/^        [a-z]/__attribute__((deprecated)) &/; }' model/plan/instr.h >"$marked"
     members=$(sed -n 's/^__attribute__[^ ]* *[^ ]* \([^;]*\);.*/\1/p' "$marked" | tr -s ', ' '\n\n' | paste -sd '|' -)
-    suspects=$(echo "$sources" | grep -vxFf .ci/sources.txt | grep -Ev '^sim/|^fuzz/check/|^scenarios/src/oracle/|^model/plan/instr\.h$' |
+    suspects=$(echo "$sources" | grep -vxFf .ci/sources.txt | grep -Ev '^sim/|^model/plan/instr\.h$' |
         xargs grep -E "(\.|->)($members)([^a-z_0-9]|\$)" /dev/null | cut -d : -f 1 | uniq)
     [ -z "$suspects" ] || LC_ALL=C "$CC" -std=c11 -I. -D_POSIX_C_SOURCE=200809L -fsyntax-only -include "$marked" -x c $suspects 2>&1 |
         sed -En "s/^(\.\/)?([a-z][^: ]*):([0-9]+):[0-9]+: warning: '($members)' is deprecated.*/\2 \3 \4/p" | sort -u |

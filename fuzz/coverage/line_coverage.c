@@ -3,7 +3,7 @@
  * line_coverage.c - searches for faults that reach each probe of line_coverage.h.
  *
  *  1. Replay the runs that are known: the file's own, and the examples of the table.
- *  2. Search without faults, with each arrival (other start times, fuzz/check/arrival.c).
+ *  2. Search without faults, with each timing (other start times, fuzz/check/prove/timing.h).
  *  3. Give each row a short search. Long searches follow only while some probe has been reached by no row at all.
  *
  * Runs mark their instructions in model_plan.ran. When a run marks a probe that is still `wanted`, after_run()
@@ -14,13 +14,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/check/cell_search.h"
+#include "fuzz/check/base/row_of.h"
+#include "fuzz/check/hunt/example.h"
+#include "fuzz/check/prove/timed_space.h"
 #include "fuzz/schedules/menu.h"
 #include "fuzz/schedules/sample.h"
 #include "model/program/graph.h"
 
 #define COVERAGE_BYTES (UINT64_C(100) << 20)
-#define SHORT_WORK (GLANCE_WORK / 8)
+#define SHORT_WORK (SMALL_SEARCH_WORK / 8)
 #define SAMPLES 500
 #define REPLAYS_MAX 200 /* of one search; each costs a whole run, which its budget does not count */
 #define WORDS (LINES_MAX / 64)
@@ -36,7 +38,7 @@ struct coverage_search {
     bool no_memory;
     /* The remaining fields belong to the current search. */
     enum row row;
-    struct timed timed;
+    struct timed_space timed;
     struct player *player;
     struct probes wanted;
     uint32_t replays;
@@ -179,14 +181,13 @@ static enum row row_of_schedule(const struct space *sp, const struct schedule *s
 static void try_schedule(struct coverage_search *s, struct schedule schedule)
 {
     struct check_cell timed = s->timed.lines, plain = {0};
-    struct sweeping w = {.sp = s->timed.sp, .player = s->player, .cell = &timed};
     simplify(s, &schedule);
-    take_lines(&w, &schedule);
+    cell_take_schedule(&timed, s->player, &schedule);
     for (uint32_t i = timed.n_timing; i < timed.n_lines; i++)
         cell_add_line(&plain, timed.line[i]);
-    try_faults(s, row_of_schedule(w.sp, &schedule), &plain);
+    try_faults(s, row_of_schedule(s->timed.sp, &schedule), &plain);
     if (take_marks(s) && timed.n_timing > 0)
-        try_faults(s, row_of_schedule(w.sp, &schedule), &timed);
+        try_faults(s, row_of_schedule(s->timed.sp, &schedule), &timed);
 }
 
 /* --- searches ---------------------------------------------------------------------------------------------------- */
@@ -288,7 +289,7 @@ static void search_row(struct coverage_search *s, enum row row, uint64_t work)
 static void search_without_faults(struct coverage_search *s)
 {
     s->wanted = unreached(s->out);
-    search_row(s, ROW_NONE, GLANCE_WORK);
+    search_row(s, ROW_NONE, SMALL_SEARCH_WORK);
 }
 
 /* Rows that end early leave their work to a second pass over the others. */
@@ -311,19 +312,19 @@ static void search_with_faults(struct coverage_search *s)
         for (uint32_t i = 0; i < WORDS; i++) /* what the table's search came to is worth more work */
             s->wanted.at[PROBE_LINE].bits[i] &= s->d->cell[row].search.reached.branches.bits[i];
         s->wanted = (struct probes){{s->wanted.at[PROBE_LINE]}};
-        search_row(s, row, GLANCE_WORK);
+        search_row(s, row, SMALL_SEARCH_WORK);
     }
     search_unreached(s);
-    search_row(s, ROW_SEVERAL, GLANCE_WORK);
+    search_row(s, ROW_SEVERAL, SMALL_SEARCH_WORK);
 }
 
 /* Returns whether all rows of single faults were searched to their end. */
-static bool with_arrival(struct coverage_search *s, const struct arrival *arrival,
-                         void (*search)(struct coverage_search *s))
+static bool with_timing(struct coverage_search *s, const struct timing *timing,
+                        void (*search)(struct coverage_search *s))
 {
     const row_set single = SINGLE_ROWS;
     s->complete = 0;
-    if (timed_open(&s->timed, s->d, s->written, arrival) == SPACE_OK) {
+    if (timed_open(&s->timed, s->d, s->written, timing) == SPACE_OK) {
         struct space *sp = s->timed.sp;
         sp->skips_history = true;
         sp->plays_spent_runs = true;
@@ -343,15 +344,15 @@ static bool with_arrival(struct coverage_search *s, const struct arrival *arriva
 static void search_design(struct coverage_search *s)
 {
     struct line_coverage *c = s->out;
-    struct arrival arrivals[1 + ARRIVALS_MAX] = {{0}}; /* the first is the file's own */
-    const uint32_t others = find_arrivals(s->written, arrivals + 1);
+    struct timing timings[1 + TIMINGS_MAX] = {{0}}; /* the first is the file's own */
+    const uint32_t others = find_other_timings(s->written, timings + 1);
     s->no_memory |= others == NONE32;
     for (uint32_t i = 0; i <= others && goes_on(s); i++)
-        (void)with_arrival(s, &arrivals[i], search_without_faults);
-    const bool complete = goes_on(s) && with_arrival(s, arrivals, search_with_faults);
+        (void)with_timing(s, &timings[i], search_without_faults);
+    const bool complete = goes_on(s) && with_timing(s, timings, search_with_faults);
     s->work /= 8; /* "never" is about the file's start times, so the others get only a short search */
     for (uint32_t i = 1; i <= others && s->work > 0 && goes_on(s); i++)
-        (void)with_arrival(s, &arrivals[i], search_unreached);
+        (void)with_timing(s, &timings[i], search_unreached);
     if (!complete)
         return;
     c->never = unreached(c);

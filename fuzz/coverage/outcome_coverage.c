@@ -16,14 +16,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "fuzz/check/cell_search.h"
+#include "fuzz/check/base/row_of.h"
+#include "fuzz/check/hunt/example.h"
 #include "fuzz/coverage/best_example.h"
 #include "fuzz/schedules/skew.h"
 #include "fuzz/workers/interrupt.h"
 #include "model/program/summary.h"
 #include "model/queries/sometimes.h"
 
-#define ROW_EVENTS (GLANCE_WORK / 16)
+#define ROW_EVENTS (SMALL_SEARCH_WORK / 16)
 #define OCCURRENCES 2 /* faults are tried at this many occurrences of each decision point */
 
 /* A pause at just the right moment reaches these too, but a cut link is the hint that a student can follow. */
@@ -359,7 +360,8 @@ static void check_syntax(struct outcome_search *s, const struct fault_line *line
         return;
     }
     cell_add_line(&alone, line->text);
-    struct cell_run x = design_with_lines(s->d, &alone, &diags);
+    const struct design_file file = design_with_lines(s->d, &alone, &diags);
+    struct cell_run x = {.text = file.text, .scenario = file.scenario};
     x.c = x.scenario == NULL ? NULL : scenario_compile(x.scenario, s->d->case_index, 0, 0, &diags);
     const bool reads = x.c != NULL;
     cell_run_free(&x);
@@ -572,8 +574,7 @@ static void search_row(struct outcome_search *s, struct prober *x, enum row row,
         if (!is_new)
             continue;
         struct check_cell faults = {0};
-        take_lines(&(struct sweeping){.sp = x->sp, .player = x->writer, .cell = &faults},
-                   &(struct schedule){1, {x->fault}});
+        cell_take_schedule(&faults, x->writer, &(struct schedule){1, {x->fault}});
         faults.unjudged = rules_not_to_blame(s, x);
         try_faults(s, row, &faults, false);
     }

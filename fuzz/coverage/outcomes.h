@@ -8,7 +8,7 @@
 #ifndef FENCEPOST_FUZZ_OUTCOMES_H
 #define FENCEPOST_FUZZ_OUTCOMES_H
 
-#include "fuzz/check/cell.h"
+#include "fuzz/check/base/cell.h"
 #include "scenarios/src/analysis/steps.h"
 
 /* The order matters: if several outcomes could have caused some harm, the later one is blamed. */

@@ -8,8 +8,6 @@
 
 #include <stdlib.h>
 
-#include "fuzz/check/cell_search.h"
-
 static void note_broken(struct requirement_grid *g, const struct design *searched, enum row row)
 {
     struct answer a = {0};
@@ -29,7 +27,7 @@ static row_set read_table(struct requirement_grid *g, const struct design *searc
         enum finding_kind kind = searched->cell[row].kind;
         if (kind == CELL_HARM || kind == CELL_HALF_DONE)
             note_broken(g, searched, row);
-        if (kind == CELL_SAFE || cell_is_lesser(kind))
+        if (cell_is_harmless(kind))
             harmless |= ROW_BIT(row);
     }
     return harmless;
@@ -88,7 +86,7 @@ bool requirement_grid_work_out(const struct design *d, bool is_shown, struct req
             out->requirement[out->n++] = (struct graded_requirement){
                 *r, 0, 0, r->state == REQUIREMENT_BROKEN ? ROW_BIT(r->row) : 0};
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
-        if (d->cell[row].kind >= CELL_SAFE)
+        if (cell_was_tried(d->cell[row].kind))
             out->rows |= ROW_BIT(row);
     const row_set harmless = read_table(out, d);
     for (struct graded_requirement *one = out->requirement; one < out->requirement + out->n; one++) {

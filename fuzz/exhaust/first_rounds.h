@@ -10,7 +10,7 @@
  *
  * With renewals every 3.333333333s, the timers never come back to the same distances, although the programs and the
  * data do. To stop after the first rounds is then an approximation. `check` uses it only if the exact search is too
- * long, and says so (fuzz/check/second_search.c). sweep_rounds.c does the same for the ends of faults.
+ * long, and says so (fuzz/check/prove/second_search.h). sweep_rounds.c does the same for the ends of faults.
  */
 #ifndef FENCEPOST_FUZZ_FIRST_ROUNDS_H
 #define FENCEPOST_FUZZ_FIRST_ROUNDS_H

@@ -9,7 +9,7 @@
 #ifndef FENCEPOST_FUZZ_REAL_CANDIDATES_H
 #define FENCEPOST_FUZZ_REAL_CANDIDATES_H
 
-#include "fuzz/check/row_faults.h"
+#include "fuzz/check/base/row_faults.h"
 #include "fuzz/real/draft.h"
 
 struct candidate {

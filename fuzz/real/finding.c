@@ -70,7 +70,7 @@ static enum finding_kind result_at(struct pool *pool, const struct real_finding 
     if (shows(t, f))
         kind = CELL_HARM;
     else if (t != NULL && trial_is_judged(t) && t->verdict.tested >> f->promise & 1)
-        kind = CELL_SAFE;
+        kind = CELL_NO_HARM_SEEN;
     trial_free(t);
     return kind;
 }

@@ -9,7 +9,7 @@
 #ifndef FENCEPOST_FUZZ_REAL_FINDING_H
 #define FENCEPOST_FUZZ_REAL_FINDING_H
 
-#include "fuzz/check/cell.h"
+#include "fuzz/check/base/cell.h"
 #include "fuzz/real/draft.h"
 
 /* Two findings have the same *outcome* if they break the same promise, and the harm lasts in both or in neither. */

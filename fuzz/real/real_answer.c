@@ -45,7 +45,7 @@ static bool fill_cells(struct real_search *s)
         cells[row].sample.is_real = true;
         if (cells[row].sample.planned == 0)
             continue;
-        cells[row].kind = cells[row].harmless_runs == cells[row].sample.planned ? CELL_SAFE : CELL_UNDECIDED;
+        cells[row].kind = cells[row].harmless_runs == cells[row].sample.planned ? CELL_NO_HARM_SEEN : CELL_UNDECIDED;
         if (s->undecided[row] != NULL)
             is_whole = false;
         if (row != ROW_NONE)

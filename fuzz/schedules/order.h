@@ -10,7 +10,7 @@
  * Ties matter only among nodes that differ, which the space's `role` says. If two nodes are alike, the other
  * order gives the same run with their names swapped.
  *
- * This file draws such steps for samples. fuzz/exhaust/ties.h and fuzz/check/arrival.c search them for `check`.
+ * This file draws such steps for samples. fuzz/exhaust/ties.h and fuzz/check/prove/timing.h search them for `check`.
  */
 #ifndef FENCEPOST_FUZZ_ORDER_H
 #define FENCEPOST_FUZZ_ORDER_H

@@ -23,7 +23,7 @@
  * those votes change, and else as in 2 and 3.
  *
  * The real poll comes at some moment of the period that follows. So these runs can show harm that the written design
- * does not have, and miss harm that it has. fuzz/check/polls.c deals with both.
+ * does not have, and miss harm that it has. fuzz/check/prove/polls.h deals with both.
  */
 #ifndef FENCEPOST_MODEL_IDLE_POLLS_H
 #define FENCEPOST_MODEL_IDLE_POLLS_H

@@ -324,10 +324,7 @@ static struct text harm_text(struct text t, const struct check_cell *cell, enum 
     return t;
 }
 
-bool cell_is_narrow(const struct check_cell *cell)
-{
-    return cell->only_kinds != 0 && (cell->kind == CELL_SAFE || cell_is_lesser(cell->kind));
-}
+bool cell_is_narrow(const struct check_cell *cell) { return cell->only_kinds != 0 && cell_is_harmless(cell->kind); }
 
 /* " (only pause tried)", or nothing. */
 static struct text only_text(const struct check_cell *cell)
@@ -354,7 +351,7 @@ struct text cell_text(const struct design *d, enum row row) { return cell_brief_
 struct text cell_brief_text(const struct design *d, enum row row, enum brevity brevity)
 {
     const struct check_cell *cell = &d->cell[row];
-    if (brevity != CELLS_IN_FULL && cell->kind == CELL_SAFE && (row == ROW_SEVERAL || cell_is_narrow(cell)))
+    if (brevity != CELLS_IN_FULL && cell_has_no_finding(cell->kind) && (row == ROW_SEVERAL || cell_is_narrow(cell)))
         return PHRASE("[?no harm seen|partly tried]", row == ROW_SEVERAL);
     if (cell->sample.planned > 0 && cell->kind != CELL_HARM)
         return sample_text(cell);
@@ -370,9 +367,12 @@ struct text cell_brief_text(const struct design *d, enum row row, enum brevity b
         return cell->takeover.took == NS_NEVER
                    ? PHRASE("[?for ever|never]", row > ROW_WRITES_LOST)
                    : PHRASE("[?over ]{}", cell->takeover.is_open, length_text(cell->takeover.took));
-    case CELL_SAFE:
-        return row == ROW_SEVERAL ? PHRASE("no harm in {:grouped}", cell->sample.played)
-                                  : PHRASE("[?no harm found|safe]{}", cell_is_reduced(cell), only_text(cell));
+    case CELL_NO_HARM_SEEN:
+        if (row == ROW_SEVERAL)
+            return PHRASE("no harm in {:grouped}", cell->sample.played);
+        /* The file's own faults are single runs, so a replay has tried all of them. */
+        return PHRASE("[?safe|no harm found]{}", row == ROW_OWN_FAULTS, only_text(cell));
+    case CELL_SAFE: return PHRASE("safe{}", only_text(cell));
     case CELL_TWO_HOLDERS:
         return PHRASE("[?no harm found: ]{}[?{}]", cell_is_reduced(cell), harmless_words(d, cell),
                       brevity == CELLS_IN_FULL, only_text(cell));
@@ -399,7 +399,7 @@ struct text cell_words(const struct design *d, enum row row)
     case CELL_ABSENT: return PHRASE("cannot happen");
     case CELL_SKIPPED:
         return PHRASE("[?it breaks without these|one fault is enough]", d->cell[ROW_NONE].kind == CELL_HARM);
-    case CELL_SAFE: return PHRASE("{}[? runs]", cell_text(d, row), row == ROW_SEVERAL);
+    case CELL_NO_HARM_SEEN: return PHRASE("{}[? runs]", cell_text(d, row), row == ROW_SEVERAL);
     case CELL_TWO_HOLDERS:
         return PHRASE("{}, [?no harm found|data safe]{}", harmless_words(d, cell), cell_is_reduced(cell),
                       only_text(cell));
@@ -685,7 +685,7 @@ struct text fix_outcome(const struct checked *k)
     SAY(&t, "[ These can still leave work half done: {}.]", rows_of(d, CELL_HALF_DONE));
     const bool in_full = k->o->verbose || k->o->format == FORMAT_JSON;
     SAY(&t, "[? [?Undecided: {}|Some faults are undecided].][ But {}.]", open.n > 0, in_full, &open, checked_gap(d));
-    if (several->kind == CELL_SAFE && in_full)
+    if (several->kind == CELL_NO_HARM_SEEN && in_full)
         SAY(&t, " No harm was found in {:grouped} samples with 2 or 3 faults.", several->sample.played);
     else if (several->kind == CELL_HARM && several->faults > 1)
         SAY(&t, " But {#fault|faults} together can still {}.", several->faults, cell_harm_phrase(d, several));

@@ -89,7 +89,7 @@ static struct loop busiest_loop(const struct design *d)
 {
     struct loop best = {0}, best_own = {0};
     uint32_t n = 0, lines = 0;
-    struct cell_run x = design_replay(d, &(struct check_cell){.kind = CELL_SAFE});
+    struct cell_run x = design_replay(d, &(struct check_cell){0});
     const struct record *trace = x.r == NULL || !(x.r->options & SIM_KEEP_TRACE) ? NULL : sim_trace(x.r->sim, &n);
     for (uint32_t i = 0; i < n; i++)
         lines = trace[i].line > lines && trace[i].line < LINES_MAX ? trace[i].line : lines;
@@ -272,9 +272,8 @@ struct text checked_reduction(const struct checked *k, const struct design *d)
     uint32_t reduced = 0, proved = 0;
     uint64_t samples = 0;
     for (const struct check_cell *cell = d->cell; cell < d->cell + ROW_OWN_FAULTS; cell++) {
-        const bool is_harmless = cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED;
         reduced += cell_is_reduced(cell);
-        proved += cell > d->cell && is_harmless && !cell_is_reduced(cell) &&
+        proved += cell > d->cell && cell_is_harmless(cell->kind) && !cell_is_reduced(cell) &&
                   approximations_of(&cell->search.reached) == 0;
         samples += cell_is_reduced(cell) ? cell->sample.played : 0;
     }

@@ -12,10 +12,12 @@
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 
-static const char *const result_name[] = {
-    [CELL_ABSENT] = "absent",       [CELL_SKIPPED] = "skipped",     [CELL_NOT_TRIED] = "not-tried",
-    [CELL_TAKEOVER] = "measured",   [CELL_SAFE] = "safe",           [CELL_TWO_HOLDERS] = "two-holders",
-    [CELL_HALF_DONE] = "half-done", [CELL_UNDECIDED] = "undecided", [CELL_HARM] = "harm"};
+/* Released programs read "safe" also for the samples and for the file's own faults. */
+static const char *const result_name[] = {[CELL_NO_HARM_SEEN] = "safe",       [CELL_ABSENT] = "absent",
+                                          [CELL_SKIPPED] = "skipped",         [CELL_NOT_TRIED] = "not-tried",
+                                          [CELL_TAKEOVER] = "measured",       [CELL_SAFE] = "safe",
+                                          [CELL_TWO_HOLDERS] = "two-holders", [CELL_HALF_DONE] = "half-done",
+                                          [CELL_UNDECIDED] = "undecided",     [CELL_HARM] = "harm"};
 
 /* "safe" and "two-holders" both promise that there is no harm, which a reduced search cannot. */
 static const char *result_of(enum finding_kind kind, bool is_reduced)
@@ -68,7 +70,7 @@ static void json_cell(struct text *t, const struct checked *k, const struct desi
     if (cell->kind != CELL_HARM)
         json_lengths(t, "not_tried", cell->lengths.untried);
     json_open(t, "faults", '[');
-    for (uint32_t i = 0; i < cell->n_lines && cell->kind != CELL_SAFE; i++)
+    for (uint32_t i = 0; i < cell->n_lines && !cell_has_no_finding(cell->kind); i++)
         JSON_ITEMS(t, (const char *)cell->line[i]);
     text_char(t, ']');
     if (cell->old_value.n_lines > 0) {
@@ -292,7 +294,7 @@ void checked_points(struct test_points *points, const struct checked *k)
 {
     for (uint32_t i = 0; i < k->n; i++)
         for (uint32_t row = 0; !row_is_takeover(row); row++)
-            if (k->design[i].cell[row].kind >= CELL_SAFE)
+            if (cell_was_tried(k->design[i].cell[row].kind))
                 add_point(points, k, i, row);
     for (uint32_t i = 0; i < k->n; i++)
         add_requirements_point(points, k, i);

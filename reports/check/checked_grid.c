@@ -130,7 +130,7 @@ static uint32_t designs_that_fit(const struct grid *g, uint32_t first)
 static bool is_safe_everywhere(const struct checked *k, enum row row)
 {
     for (const struct design *d = k->design; d < k->design + k->n; d++)
-        if (d->cell[row].kind != CELL_SAFE || cell_is_narrow(&d->cell[row]) || d->cell[row].sample.is_real ||
+        if (!cell_has_no_finding(d->cell[row].kind) || cell_is_narrow(&d->cell[row]) || d->cell[row].sample.is_real ||
             cell_is_reduced(&d->cell[row]) || cell_is_redundant(d, row))
             return false;
     return true;

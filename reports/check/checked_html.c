@@ -19,17 +19,18 @@
 #define STRIP_PARTS 1000
 #define STRIP_LEAST 20 /* the minimum width of a part, in thousandths, so that it stays visible */
 
-const struct cell_look cell_looks[] = {[CELL_ABSENT] = {"none", "&ndash;"},    [CELL_SKIPPED] = {"none", "&ndash;"},
-                                       [CELL_NOT_TRIED] = {"none", "&ndash;"}, [CELL_TAKEOVER] = {"takeover", ""},
-                                       [CELL_SAFE] = {"safe", "&#10003;"},     [CELL_TWO_HOLDERS] = {"two", "!"},
-                                       [CELL_HALF_DONE] = {"two", "&frac12;"}, [CELL_UNDECIDED] = {"open", "?"},
-                                       [CELL_HARM] = {"harm", "&#10007;"}};
+const struct cell_look cell_looks[] = {
+    [CELL_ABSENT] = {"none", "&ndash;"},    [CELL_SKIPPED] = {"none", "&ndash;"},
+    [CELL_NOT_TRIED] = {"none", "&ndash;"}, [CELL_TAKEOVER] = {"takeover", ""},
+    [CELL_SAFE] = {"safe", "&#10003;"},     [CELL_TWO_HOLDERS] = {"two", "!"},
+    [CELL_HALF_DONE] = {"two", "&frac12;"}, [CELL_UNDECIDED] = {"open", "?"},
+    [CELL_HARM] = {"harm", "&#10007;"},     [CELL_NO_HARM_SEEN] = {"safe", "&#10003;"}};
 
 /* A row that was skipped because the design breaks without faults is shown as harm. One without a proof does not
  * look safe. */
 enum finding_kind cell_shown_as(const struct design *d, enum row row)
 {
-    if (cell_is_reduced(&d->cell[row]) && d->cell[row].kind == CELL_SAFE)
+    if (cell_is_reduced(&d->cell[row]) && d->cell[row].kind == CELL_NO_HARM_SEEN)
         return CELL_UNDECIDED;
     return d->cell[row].kind == CELL_SKIPPED && row != ROW_SEVERAL ? CELL_HARM : d->cell[row].kind;
 }
@@ -84,8 +85,7 @@ static void add_cell(struct text *t, const struct checked *k, uint32_t i, enum r
     const struct check_cell *cell = &d->cell[row];
     enum finding_kind kind = cell_shown_as(d, row);
     bool linked = links != NULL && links->rows[i] >> row & 1, awaited = !(d->known >> row & 1) && k->stopped == NULL;
-    bool shorter = (kind == CELL_SAFE || cell_is_lesser(kind)) && cell->lengths.bound > 0 &&
-                   cell->lengths.bound < row_bound(k, row);
+    bool shorter = cell_is_harmless(kind) && cell->lengths.bound > 0 && cell->lengths.bound < row_bound(k, row);
     if (cell_is_redundant(d, row)) {
         text_add(t, "<td class=\"none\"></td>");
         return;
@@ -142,7 +142,7 @@ void checked_blank_html(struct text *t, const struct checked *k)
         SAY(t, "<tr><th scope=\"row\">{:html}</th>", checked_design_title(k, i));
         for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
             if (was_tried(k, row))
-                SAY(t, "<td>[?&ndash;]</td>", cell_shown_as(&k->design[i], row) < CELL_SAFE);
+                SAY(t, "<td>[?&ndash;]</td>", !cell_was_tried(cell_shown_as(&k->design[i], row)));
         text_add(t, "</tr>\n");
     }
     text_add(t, "</tbody></table></div>\n");

@@ -167,7 +167,7 @@ struct text checked_unjudged_data(const struct checked *k)
 
 static bool tries_slowness(const struct check_cell *cell)
 {
-    return cell->kind >= CELL_SAFE && (cell->only_kinds == 0 || cell->only_kinds >> FAULT_SLOW & 1);
+    return cell_was_tried(cell->kind) && (cell->only_kinds == 0 || cell->only_kinds >> FAULT_SLOW & 1);
 }
 
 struct text checked_locked_out(const struct design *d)
@@ -181,13 +181,13 @@ struct text checked_locked_out(const struct design *d)
         (const char *)x.store, (const char *)x.writer);
 }
 
-/* The first range of fault lengths that a harmless cell skipped (fuzz/check/keepalive.c). `most` is 0 if there is
+/* The first range of fault lengths that a harmless cell skipped (fuzz/check/prove/keepalive.h). `most` is 0 if there is
  * none. */
 static struct lengths untried_lengths(const struct checked *k)
 {
     for (uint32_t i = 0; i < k->n * ROWS; i++) {
         const struct check_cell *cell = &k->design[i / ROWS].cell[i % ROWS];
-        if (cell->lengths.untried.most > 0 && cell->kind >= CELL_SAFE && cell->kind < CELL_UNDECIDED)
+        if (cell->lengths.untried.most > 0 && cell_is_harmless(cell->kind))
             return cell->lengths.untried;
     }
     return (struct lengths){0};
@@ -231,7 +231,7 @@ static struct text dropped_without_faults(const struct design *d)
 static struct text deployment_scope(const struct design *d)
 {
     const struct compiled *c = d->c;
-    if (c == NULL || design_worst(d) == CELL_HARM || d->cell[ROW_DEPLOY].kind < CELL_SAFE)
+    if (c == NULL || design_worst(d) == CELL_HARM || !cell_was_tried(d->cell[ROW_DEPLOY].kind))
         return (struct text){0};
     bool has_own_grace = false;
     name_id spared = NONE16;
@@ -269,8 +269,8 @@ void checked_scope_notes(const struct checked *k, struct text note[NOTES])
     bool harmless = false, slows = false, one_timing = false;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
         for (uint32_t row = 0; row < ROWS; row++)
-            one_timing |= design_worst(d) == CELL_HARM && d->cell[row].kind == CELL_SAFE &&
-                          d->cell[row].search.next == TASK_ARRIVALS;
+            one_timing |= design_worst(d) == CELL_HARM && cell_has_no_finding(d->cell[row].kind) &&
+                          d->cell[row].search.next == TASK_OTHER_TIMINGS;
         SAY(&note[NOTE_LOCKED_OUT], "{}", note[NOTE_LOCKED_OUT].n == 0 ? checked_locked_out(d) : (struct text){0});
         if (design_worst(d) == CELL_HARM && d->answer != NULL && note[NOTE_NOT_JUDGED].n == 0)
             SAY(&note[NOTE_NOT_JUDGED], "[Not judged: {}.]", dropped_without_faults(d));

@@ -15,7 +15,7 @@
  */
 #include <string.h>
 
-#include "fuzz/check/cell_search.h"
+#include "fuzz/check/base/row_of.h"
 #include "model/program/summary.h"
 #include "model/tables/statement.h"
 #include "reports/coverage/design_report.h"

@@ -66,13 +66,14 @@ static const struct design *borrow(const struct checked *k, const struct design 
                                    struct check_cell *faults)
 {
     const struct check_cell *cell = &d->cell[row];
-    bool survives = row < ROW_OWN_FAULTS && (cell->kind == CELL_SAFE || cell_is_lesser(cell->kind));
+    bool survives = row < ROW_OWN_FAULTS && cell_is_harmless(cell->kind);
+    const enum finding_kind expected = cell->kind == CELL_SAFE ? CELL_NO_HARM_SEEN : cell->kind; /* of one run */
     for (const struct design *other = k->design; survives && other < k->design + k->n; other++) {
         if (other->cell[row].kind != CELL_HARM || other->cell[row].lengths.all.least > cell->lengths.bound)
             continue;
         *faults = pictured_fault(k, other, row);
         enum finding_kind kind = outcome_of(d, faults);
-        if (same_outcome ? kind == cell->kind : kind != CELL_ABSENT)
+        if (same_outcome ? kind == expected : kind != CELL_ABSENT)
             return other;
     }
     return NULL;
@@ -82,7 +83,7 @@ static const struct design *borrow(const struct checked *k, const struct design 
 static enum row pictured_row(const struct checked *k, const struct design *d)
 {
     const enum row row = checked_verdict(k).row;
-    const enum finding_kind least = design_worst(d) == CELL_HARM ? CELL_HARM : CELL_SAFE;
+    const enum finding_kind least = design_worst(d) == CELL_HARM ? CELL_HARM : CELL_NO_HARM_SEEN;
     return d == &k->design[k->shown] || d->cell[row].kind >= least ? row : design_worst_row(d);
 }
 

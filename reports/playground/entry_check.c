@@ -188,7 +188,7 @@ static void trade_cells(struct text *t, struct checked *k)
 static bool has_run(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
-    bool needs_no_lines = (row == ROW_NONE || row == ROW_OWN_FAULTS) && cell->kind >= CELL_SAFE;
+    bool needs_no_lines = (row == ROW_NONE || row == ROW_OWN_FAULTS) && cell_was_tried(cell->kind);
     return d->known >> row & 1 && cell->kind != CELL_UNDECIDED && (cell->n_lines > 0 || needs_no_lines);
 }
 

@@ -32,7 +32,7 @@ static int status_of(const struct real_search *s)
         return STATUS_FAILED;
     if (s->fault_free != NULL && real_status(s->fault_free) != STATUS_GOOD)
         return real_status(s->fault_free);
-    return design_worst(s->design) == CELL_SAFE ? STATUS_GOOD : STATUS_UNDONE;
+    return cell_has_no_finding(design_worst(s->design)) ? STATUS_GOOD : STATUS_UNDONE;
 }
 
 /* "one pause of a worker can lose an update" */
@@ -236,7 +236,7 @@ static void add_json_cell(struct text *out, const struct real_search *s, enum ro
 {
     static const char *const results[] = {[CELL_ABSENT] = "skipped",
                                           [CELL_NOT_TRIED] = "skipped",
-                                          [CELL_SAFE] = "no-harm-found",
+                                          [CELL_NO_HARM_SEEN] = "no-harm-found",
                                           [CELL_UNDECIDED] = "undecided",
                                           [CELL_HARM] = "harm"};
     const struct check_cell *cell = &s->design->cell[row];

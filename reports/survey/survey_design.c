@@ -50,10 +50,10 @@ static struct text note_of(const struct design *d, enum survey_standing standing
 
 static struct text tried_text(const struct design *d)
 {
-    struct text first = PHRASE("[?its own faults]", d->cell[ROW_OWN_FAULTS].kind >= CELL_SAFE);
+    struct text first = PHRASE("[?its own faults]", cell_was_tried(d->cell[ROW_OWN_FAULTS].kind));
     uint32_t n = first.n > 0;
     for (uint32_t row = ROW_NONE + 1; row < ROW_OWN_FAULTS; row++)
-        if (d->cell[row].kind >= CELL_SAFE && n++ < KINDS_NAMED)
+        if (cell_was_tried(d->cell[row].kind) && n++ < KINDS_NAMED)
             SAY(&first, "[?, ]{}", n > 1, row_title(row));
     return PHRASE("tried: [{}|no fault][?, and {} more]", first, n > KINDS_NAMED, n - KINDS_NAMED);
 }
@@ -62,12 +62,12 @@ static struct text tried_text(const struct design *d)
  * shown as undecided. */
 static void keep_cells(struct survey_design *kept, const struct design *d)
 {
-    const bool proves_too_little = design_worst(d) > d->cell[design_worst_row(d)].kind;
+    const bool proves_too_little = design_worst(d) > CELL_SAFE && design_worst(d) > d->cell[design_worst_row(d)].kind;
     bool partial = false, cut = false;
     for (uint32_t row = 0; row < ROWS; row++) {
         const struct check_cell *cell = &d->cell[row];
         kept->kind[row] = cell_is_redundant(d, row) ? CELL_SKIPPED : cell->kind;
-        if (proves_too_little && cell->kind == CELL_SAFE) {
+        if (proves_too_little && cell_has_no_finding(cell->kind)) {
             kept->kind[row] = CELL_UNDECIDED;
             kept->words[row] = PHRASE("undecided");
         } else if (kept->kind[row] >= CELL_NOT_TRIED) {

@@ -92,20 +92,20 @@
     X(SHORTCUT_UNCHANGED, "unchanged", true) \
     /* --- whole searches --- */ \
     /* The search of a design that differs from another only in some safeguards. Sound if no run of the other asked \
-     * for those (answers() in fuzz/check/table.c) */ \
+     * for those (would_find_the_same() in fuzz/check/prove/table.c) */ \
     X(SHORTCUT_KIN, "kin", true) \
     /* The search of a design that an earlier command of `make coverage` has decided. Sound for the same file and the \
-     * same program (fuzz/check/proofs.c) */ \
+     * same program (fuzz/check/prove/saved_cells.h) */ \
     X(SHORTCUT_PROOFS, "proofs", true) \
     /* --- approximations. They can miss harm, so an answer that rests on one says so --- */ \
     /* The exact moments of idle polls, and the faults in later rounds of an endless loop. The answer is "SAFE, if", \
-     * unless the file ignores `exact-polls` or `every-round` (fuzz/check/second_search.c) */ \
+     * unless the file ignores `exact-polls` or `every-round` (fuzz/check/prove/second_search.h) */ \
     X(SHORTCUT_POLLS, "polls", true) \
     /* In any loop, the faults that begin or end in a situation that was tried in another round. The answer is NO HARM \
      * FOUND, which no line of the file changes (fuzz/exhaust/reduction.h) */ \
     X(SHORTCUT_REDUCED, "reduced", true) \
     /* The lengths of a fault between the file's other timers and a keepalive of hours. The answer calls them not \
-     * tried (fuzz/check/keepalive.c) */ \
+     * tried (fuzz/check/prove/keepalive.h) */ \
     X(SHORTCUT_KEEPALIVE, "keepalive", true)
 // clang-format on
 

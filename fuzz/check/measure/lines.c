@@ -5,12 +5,16 @@
  * A cell's finding names one line, but the lines beside it may be as bad. So each line gets a search of its own.
  *
  * A line starts as `open` in struct cell_by_line if it ran. A search with faults only at that line then makes it
- * harmful or clears it, unless the work runs out. A safe cell gets an example of a harmless fault instead.
- * cell_search.h defines the words.
+ * harmful or clears it, unless the work runs out. A cell without a finding gets an example of a harmless fault instead.
  */
+#include "fuzz/check/measure/lines.h"
+
 #include <string.h>
 
-#include "fuzz/check/cell_search.h"
+#include "fuzz/check/base/holders.h"
+#include "fuzz/check/base/row_of.h"
+#include "fuzz/check/hunt/example.h"
+#include "fuzz/check/hunt/likely.h"
 #include "fuzz/schedules/sample.h"
 
 #define PROCESSES_SEEN 64 /* see query_at_line() */
@@ -42,67 +46,69 @@ static void note_ran(const struct model_plan *p, struct line_set *ran)
             line_set_put(ran, p->code[i].line, line_set_has(&steps, p->code[i].line));
 }
 
-/* Keeps the finding of w->x in by_line.latest. A fault right before the harmful step is the easiest to understand. */
-static void keep_latest(struct sweeping *w)
+/* Keeps this finding in by_line.latest. A fault right before the harmful step is the easiest to understand. */
+static void keep_latest(struct row_search *search, struct counterexample run)
 {
-    struct check_cell *cell = w->cell, late = *cell;
-    w->cell = &late;
-    (void)window_of(w);
-    take_lines(w, &w->x.schedule);
-    w->cell = cell;
-    if (late.n_lines == late.n_timing + 1 && reported_rule_bit(w->x.culprit) == cell->rule_bit)
+    struct check_cell *cell = search->cell, late = *cell;
+    (void)round_into_window(search, &run);
+    cell_take_schedule(&late, search->player, &run.schedule);
+    if (late.n_lines == late.n_timing + 1 && reported_rule_bit(run.culprit) == cell->rule_bit)
         memcpy(cell->by_line.latest, late.line[late.n_timing], sizeof cell->by_line.latest);
 }
 
-/* The quick look at each line comes first, so that a line which is slow to sweep cannot take the others' work. */
-static void find_harmful(struct sweeping *w)
+/* The quick search of each line comes first, so that a line which is slow to sweep cannot take the others' work. */
+static void find_harmful(struct row_search *search)
 {
-    struct check_cell *cell = w->cell;
-    struct explored latest = {.found = false};
-    uint32_t left = 0, latest_line = 0;
-    w->work = w->d->o->work / SHARE_DETAILS;
+    struct cell_by_line *lines = &search->cell->by_line;
+    struct counterexample latest = NO_COUNTEREXAMPLE;
+    uint32_t n_open = 0, latest_line = 0;
+    search->work_left = search->d->o->work / SHARE_DETAILS;
     for (uint32_t line = 1; line < LINES_MAX; line++) {
-        bool harmful = line_set_has(&cell->by_line.open, line) && w->work > 0 && glance(w, line);
-        line_set_put(&cell->by_line.harmful, line, harmful);
-        if (harmful) {
-            line_set_put(&cell->by_line.open, line, false);
-            latest = w->x;
+        struct counterexample harm = NO_COUNTEREXAMPLE;
+        if (line_set_has(&lines->open, line) && search->work_left > 0)
+            harm = search_fixed_lengths(search, line);
+        line_set_put(&lines->harmful, line, harm.found);
+        if (harm.found) {
+            line_set_put(&lines->open, line, false);
+            latest = harm;
             latest_line = line;
         }
-        left += line_set_has(&cell->by_line.open, line);
+        n_open += line_set_has(&lines->open, line);
     }
-    for (uint32_t line = LINES_MAX - 1; line > 0 && left > 0 && w->work > left; line--) {
-        if (!line_set_has(&cell->by_line.open, line))
+    for (uint32_t line = LINES_MAX - 1; line > 0 && n_open > 0 && search->work_left > n_open; line--) {
+        if (!line_set_has(&lines->open, line))
             continue;
-        sweep_row(w, (struct explore_options){.wanted = w->harms, .line = line, .work = w->work / (left + 1) * 2});
-        line_set_put(&cell->by_line.harmful, line, w->x.found);
-        line_set_put(&cell->by_line.open, line, !w->x.found && w->x.end != EXPLORE_COMPLETE);
-        left--;
-        if (w->x.found && line > latest_line) {
-            latest = w->x;
+        const uint64_t twice_its_share = search->work_left / (n_open + 1) * 2;
+        struct explored swept;
+        explore_row(search, (struct explore_options){.wanted = search->harms, .line = line, .work = twice_its_share},
+                    &swept);
+        line_set_put(&lines->harmful, line, swept.found);
+        line_set_put(&lines->open, line, !swept.found && swept.end != EXPLORE_COMPLETE);
+        n_open--;
+        if (swept.found && line > latest_line) {
+            latest = counterexample_of(&swept);
             latest_line = line;
         }
     }
-    w->x = latest;
     if (latest.found)
-        keep_latest(w);
+        keep_latest(search, latest);
 }
 
 /* --- an example of a fault that does no harm ------------------------------------------------------------------- */
 
 struct example {
-    const struct sweeping *w;
+    const struct row_search *search;
     enum row row;
     bool anywhere, struck;
 };
 
-static bool somebody_holds(const struct sweeping *w, const struct choice_point *at)
+static bool somebody_holds(const struct row_search *search, const struct choice_point *at)
 {
-    const struct model_plan *p = &w->sp->c.model;
+    const struct model_plan *p = &search->sp->c.model;
     for (uint32_t process = 0; process < p->sim->n_processes; process++) {
         bool concerned = p->sim->processes[process].name == at->actor || process == at->from;
         for (uint32_t i = 0; concerned && i < n_resources(p); i++)
-            if (worker_has(w->player->run->sim, p, (uint16_t)i, (uint16_t)process))
+            if (worker_has(search->player->run->sim, p, (uint16_t)i, (uint16_t)process))
                 return true;
     }
     return false;
@@ -112,11 +118,11 @@ static bool somebody_holds(const struct sweeping *w, const struct choice_point *
 static struct strike draw_example(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
 {
     struct example *x = context;
-    const struct space *sp = x->w->sp;
+    const struct space *sp = x->search->sp;
     struct strike chosen = NO_STRIKE;
     (void)s;
     (void)at;
-    if (x->struck || p->kind == CHOICE_RANGE || !(x->anywhere || somebody_holds(x->w, p)))
+    if (x->struck || p->kind == CHOICE_RANGE || !(x->anywhere || somebody_holds(x->search, p)))
         return NO_STRIKE;
     for (uint32_t k = 0; k < sp->first_order; k++) {
         const struct offer *o = &sp->offers[k];
@@ -132,11 +138,11 @@ static struct strike draw_example(void *context, const struct sim *s, const stru
     return chosen;
 }
 
-static void find_example(struct sweeping *w, enum row row)
+static void find_example(struct row_search *search, enum row row)
 {
-    struct example x = {w, row, false, false};
-    struct player *p = w->player;
-    p->wanted = w->harms | w->lesser;
+    struct example x = {search, row, false, false};
+    struct player *p = search->player;
+    p->wanted = search->harms | search->lesser;
     p->draw = draw_example;
     p->draw_context = &x;
     bool played = player_play(p, NULL);
@@ -146,26 +152,23 @@ static void find_example(struct sweeping *w, enum row row)
     p->draw = NULL;
     struct schedule made = p->made;
     if (played && x.struck && !p->found)
-        take_lines(w, &made);
+        cell_take_schedule(search->cell, p, &made);
 }
 
-void lines_note_ran(struct sweeping *w)
-{
-    note_ran(&w->sp->c.model, &w->cell->by_line.ran);
-    reached_note(&w->sp->c, &w->cell->search.reached);
-}
+void note_lines_run(struct row_search *search) { note_ran(&search->sp->c.model, &search->cell->by_line.ran); }
 
-void lines_work_out(struct sweeping *w, enum row row)
+void measure_lines(struct row_search *search)
 {
-    const struct model_plan *p = &w->sp->c.model;
-    struct check_cell *cell = w->cell;
+    const enum row row = search->row;
+    const struct model_plan *p = &search->sp->c.model;
+    struct check_cell *cell = search->cell;
     note_ran(p, &cell->by_line.ran);
     if (cell->kind == CELL_HARM)
         cell->by_line.open = cell->by_line.ran;
     if (cell->kind == CELL_HARM && is_of_a_line(row) && p->sim->n_processes <= PROCESSES_SEEN)
-        find_harmful(w);
-    if (cell->kind == CELL_SAFE && row != ROW_NONE && row < ROW_OWN_FAULTS)
-        find_example(w, row);
+        find_harmful(search);
+    if (cell_has_no_finding(cell->kind) && row != ROW_NONE && row < ROW_OWN_FAULTS)
+        find_example(search, row);
     note_ran(p, &cell->by_line.ran);
 }
 
@@ -180,7 +183,7 @@ bool design_lines(const struct design *d, struct line_facts *out)
         out[line].is_step = true;
         for (uint32_t row = 0; row < ROWS; row++) {
             const struct check_cell *cell = &d->cell[row];
-            bool tried = is_of_a_line(row) && (cell->kind >= CELL_SAFE || cell->kind == CELL_SKIPPED);
+            bool tried = is_of_a_line(row) && (cell_was_tried(cell->kind) || cell->kind == CELL_SKIPPED);
             bool open = cell->kind == CELL_UNDECIDED || cell->kind == CELL_SKIPPED ||
                         line_set_has(&cell->by_line.open, line);
             out[line].ran |= (row_set)line_set_has(&cell->by_line.ran, line) << row;

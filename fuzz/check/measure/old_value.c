@@ -6,9 +6,12 @@
  * it. A sweep cannot tell such a write from one that changes nothing, because it keeps no trace. So this is a sample:
  * the longest pause before each of the first writes.
  */
+#include "fuzz/check/measure/old_value.h"
+
 #include <string.h>
 
-#include "fuzz/check/cell_search.h"
+#include "fuzz/check/base/row_of.h"
+#include "fuzz/check/hunt/example.h"
 #include "fuzz/schedules/sample.h"
 
 enum { WRITES_TRIED = 4 };
@@ -93,28 +96,26 @@ uint32_t old_value_replay(const struct design *d, const struct old_value *exampl
     return NONE32;
 }
 
-static void try_example(struct sweeping *w, const struct schedule *schedule)
+static void try_example(struct row_search *search, const struct schedule *schedule)
 {
-    struct check_cell *cell = w->cell, found = *cell;
-    w->cell = &found;
-    take_lines(w, schedule);
-    w->cell = cell;
+    struct check_cell *cell = search->cell, found = *cell;
+    cell_take_schedule(&found, search->player, schedule);
     struct old_value example = {.n_lines = found.n_lines};
     if (found.faults != 1 || found.n_lines != found.n_timing + 1 || found.n_lines > OLD_VALUE_LINES)
         return;
     memcpy(example.line, found.line, sizeof example.line);
     struct cell_run x;
     ns repaired;
-    if (old_value_replay(w->d, &example, &x, &repaired) != NONE32)
+    if (old_value_replay(search->d, &example, &x, &repaired) != NONE32)
         cell->old_value = example;
     cell_run_free(&x);
 }
 
-void old_value_work_out(struct sweeping *w)
+void find_old_value(struct row_search *search)
 {
-    struct player *p = w->player;
-    for (uint32_t i = 0; w->sp->excusable != 0 && i < WRITES_TRIED && w->cell->old_value.n_lines == 0; i++) {
-        struct pause_before x = {w->sp, p->run->sim, i, 0};
+    struct player *p = search->player;
+    for (uint32_t i = 0; search->sp->excusable != 0 && i < WRITES_TRIED && search->cell->old_value.n_lines == 0; i++) {
+        struct pause_before x = {search->sp, p->run->sim, i, 0};
         p->wanted = EXCUSED_WANTED;
         p->draw = draw_pause;
         p->draw_context = &x;
@@ -124,6 +125,6 @@ void old_value_work_out(struct sweeping *w)
         if (!played || x.seen <= i)
             return;
         if (p->found)
-            try_example(w, &made);
+            try_example(search, &made);
     }
 }

@@ -4,14 +4,16 @@
  *
  * find_moments() lists the times of the fault-free run at which a worker holds a resource: right after each event, up
  * to MOMENTS_MAX for each holder and resource. For each time, one run crashes, pauses or cuts off that holder. The cell
- * (check.h) gets the longest wait. A run in which nobody wants the resource afterwards does not count. Nor does
+ * gets the longest wait. A run in which nobody wants the resource afterwards does not count. Nor does
  * a time at which the holder is giving it back already: the next worker would then get a free resource.
  */
-#include <stdio.h>
+#include "fuzz/check/measure/takeover.h"
+
 #include <stdlib.h>
 
-#include "fuzz/check/cell_search.h"
+#include "fuzz/check/base/holders.h"
 #include "fuzz/schedules/player.h"
+#include "model/granters.h"
 #include "model/program/summary.h"
 #include "model/queries/query.h"
 #include "model/tables/statement.h"
@@ -24,7 +26,7 @@ struct moment {
     uint16_t resource, holder;
 };
 
-struct timing {
+struct takeover_trials {
     struct space *sp;
     struct run *r;
     struct step step;
@@ -35,24 +37,7 @@ struct timing {
     uint16_t worker[]; /* processes */
 };
 
-/* A worker has a quorum lock only if it also believes so, because a single vote is not enough. */
-bool worker_has(struct sim *s, const struct model_plan *p, uint16_t resource, uint16_t process)
-{
-    bool voted = is_lock(p, resource) && p->locks[resource].kind == LOCK_QUORUM;
-    return query_holds(s, resource, process) && (!voted || query_believes(s, resource, process));
-}
-
-/* Whether other workers fill all places of the resource. One further permit, or a shared grant, replaces nobody. */
-bool is_replaced(struct sim *s, const struct model_plan *p, uint16_t resource, uint16_t holder)
-{
-    uint32_t others = 0,
-             places = is_lock(p, resource) && p->locks[resource].permits > 1 ? p->locks[resource].permits : 1;
-    for (uint16_t i = 0; i < (uint16_t)p->sim->n_processes; i++)
-        others += i != holder && is_worker(p, i) && worker_has(s, p, resource, i) && !query_shares(s, resource, i);
-    return others >= places;
-}
-
-static void add_moment(struct timing *t, struct moment new)
+static void add_moment(struct takeover_trials *t, struct moment new)
 {
     uint32_t earlier = 0;
     for (const struct moment *m = t->moment; m < t->moment + t->n; m++)
@@ -79,7 +64,7 @@ static bool is_giving_back(struct sim *s, const struct model_plan *p, uint16_t r
     return false;
 }
 
-static void find_moments(struct timing *t)
+static void find_moments(struct takeover_trials *t)
 {
     const struct model_plan *p = &t->sp->c.model;
     run_begin(t->r, &(struct run_options){0});
@@ -90,57 +75,7 @@ static void find_moments(struct timing *t)
                     add_moment(t, (struct moment){sim_now(t->r->sim) + 1, i, *process});
 }
 
-uint32_t endless_fault(struct space *sp, enum fault_kind kind, uint16_t victim, bool spares_workers)
-{
-    const struct sim_plan *plan = &sp->c.sim;
-    uint16_t *list = malloc(plan->n_processes * sizeof *list), machine = plan->processes[victim].machine;
-    bool whole = replica_on_machine(&sp->c.model, machine) != NONE16;
-    struct fault_plan f = {.kind = (uint8_t)kind,
-                           .both_ways = kind == FAULT_CUT,
-                           .thread = NONE16,
-                           .at = -1,
-                           .duration = NS_NEVER,
-                           .text = NONE16};
-    uint32_t n = 0;
-    if (list != NULL)
-        list[n++] = victim;
-    for (uint32_t i = 0; list != NULL && i < plan->n_processes; i++)
-        if (i != victim && whole && plan->processes[i].machine == machine)
-            list[n++] = (uint16_t)i;
-    if (n > 0)
-        f.a = space_ids(sp, list, n);
-    n = 0;
-    for (uint32_t i = 0; list != NULL && kind == FAULT_CUT && i < plan->n_processes; i++)
-        if (plan->processes[i].machine != machine && !(spares_workers && is_worker(&sp->c.model, i)) &&
-            sp->c.model.actor_of[plan->processes[i].first_thread].kind != ACTOR_POWER)
-            list[n++] = (uint16_t)i;
-    if (n > 0)
-        f.b = space_ids(sp, list, n);
-    free(list);
-    return f.a.n == 0 || (kind == FAULT_CUT && f.b.n == 0) ? NONE32 : space_own_new(sp, 0, &f);
-}
-
-void cell_add_dated(struct check_cell *cell, const struct space *sp, struct step step)
-{
-    char line[CELL_LINE_BYTES];
-    struct listed_fault f = {.fault = sp->faults[step.fault]};
-    f.fault.at = (ns)step.address;
-    if (fault_line_text(&sp->c.sim, &f, line, sizeof line) > 0)
-        cell_add_line(cell, line);
-}
-
-static void strike(void *context, struct sim *s)
-{
-    const struct step *dated = context;
-    sim_strike_at(s, step_strike(*dated), (ns)dated->address);
-}
-
-void begin_with_fault(struct run *r, struct step *dated)
-{
-    run_begin(r, &(struct run_options){.context = dated, .begun = strike});
-}
-
-static bool another_waits(const struct timing *t, const struct moment *m)
+static bool another_waits(const struct takeover_trials *t, const struct moment *m)
 {
     const struct model_plan *p = &t->sp->c.model;
     for (uint16_t i = 0; i < p->n_clients; i++) {
@@ -157,7 +92,7 @@ static bool another_waits(const struct timing *t, const struct moment *m)
 }
 
 /* A statement that claims a row does not wait: it is refused at once. */
-static bool another_asks(const struct timing *t, const struct moment *m)
+static bool another_asks(const struct takeover_trials *t, const struct moment *m)
 {
     const struct model_plan *p = &t->sp->c.model;
     for (const uint16_t *other = t->worker; is_row(p, m->resource) && other < t->worker + t->n_workers; other++)
@@ -168,7 +103,7 @@ static bool another_asks(const struct timing *t, const struct moment *m)
 
 /* Returns the time to the takeover, NS_NEVER if none comes, or 0 if the run does not count. Sets *open if the run
  * ended first, so that the result is a lower bound. */
-static ns play(struct timing *t, const struct moment *m, bool *open)
+static ns play(struct takeover_trials *t, const struct moment *m, bool *open)
 {
     struct run *r = t->r;
     begin_with_fault(r, &t->step);
@@ -194,7 +129,7 @@ static ns play(struct timing *t, const struct moment *m, bool *open)
     return (r->end == END_HORIZON ? horizon : sim_now(r->sim)) - m->at;
 }
 
-static void take_worst(struct timing *t, const struct moment *m, struct check_cell *cell)
+static void take_worst(struct takeover_trials *t, const struct moment *m, struct check_cell *cell)
 {
     bool open;
     ns took = play(t, m, &open);
@@ -204,12 +139,12 @@ static void take_worst(struct timing *t, const struct moment *m, struct check_ce
     cell_add_dated(cell, t->sp, t->step);
 }
 
-void takeover_work_out(struct space *sp, enum row row, struct check_cell *out)
+void measure_takeover(struct space *sp, enum row row, struct check_cell *out)
 {
-    struct timing *t = calloc(1, sizeof *t + sp->c.sim.n_processes * sizeof *t->worker);
+    struct takeover_trials *t = calloc(1, sizeof *t + sp->c.sim.n_processes * sizeof *t->worker);
     struct run *r = space_run(sp, (struct replay_reads){.what = FOR_STATES, .idling = IDLE_SKIPPED});
     uint32_t ids = sp->ids_used;
-    enum fault_kind kind = row == ROW_AFTER_CRASH ? FAULT_CRASH : row == ROW_AFTER_CUT ? FAULT_CUT : FAULT_PAUSE;
+    const enum fault_kind kind = fault_of_measurement(row);
     if (t != NULL && r != NULL) {
         t->sp = sp;
         t->r = r;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * skipped_polls_test.c - tests the approximate search of `check` that skips idle polls (fuzz/check/polls.c).
+ * skipped_polls_test.c - tests the approximate search of `check` that skips idle polls (fuzz/check/prove/polls.h).
  *
  * The tests force that search with `skips_polls`, because in `check` the exact search may find a bug first. Each
  * searches one kind of fault in a file of polls/, and replays the result with the file's real timing.

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * decide.h - gives each requirement of a design its state (base/requirement.h), once the design has its table.
+ *
+ *     broken       the replay of some cell's example breaks it
+ *     holds        no row has harm or is undecided, and some run has put the requirement to the test
+ *     not broken   the same, but some search was reduced
+ *     not tested   the same, but no run came to it, such as a rule about an `after` event that never happened
+ *
+ * The search of a row stops at its first harm, and one harm must not hide another. So an unsafe design is searched
+ * again for the requirements that are still open: for the stated ones to the end, and briefly for the bugs that it
+ * should fix, for side effects and for jobs. A design without harm gets its doubts instead (doubts.h).
+ */
+#ifndef FENCEPOST_FUZZ_CHECK_ANSWER_DECIDE_H
+#define FENCEPOST_FUZZ_CHECK_ANSWER_DECIDE_H
+
+#include "fuzz/check/base/design.h"
+
+/* Fills d->answer, after check_table(). With is_shown it searches further. Returns false if memory ran out. */
+bool check_requirements(struct design *d, bool is_shown);
+/* The line of a step that states this requirement, if the runs have not tested it; otherwise 0. Agreement is tested by
+ * any `decide` that ran, but each `expect` has to run. */
+uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p, const struct requirement *r);
+
+#endif

@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * doubts.h - the *doubts* of a design without harm: assumptions that its searches have made, and that the file has not
+ * confirmed.
+ *
+ * Each doubt turns SAFE into "SAFE, if", until the file confirms it with an `ignore` line. For example, a job that runs
+ * twice after a crash is no harm by itself, so the answer is "SAFE, if the job may run twice". enum doubt lists them
+ * all.
+ */
+#ifndef FENCEPOST_FUZZ_CHECK_ANSWER_DOUBTS_H
+#define FENCEPOST_FUZZ_CHECK_ANSWER_DOUBTS_H
+
+#include "fuzz/check/base/design.h"
+
+/* Bits DOUBT_x. The answer must have its caveats and its unjudged changes. */
+uint32_t find_doubts(const struct design *d, const struct answer *a);
+/* Those for work that was skipped, or came late, in runs with a right result (scenarios/src/oracle/skipped_work.c). */
+uint32_t doubts_of_right_runs(const struct design *d, const struct search_reach *reached);
+/* A bit for each harmless row that rests on DOUBT_POLLS or DOUBT_ROUNDS, whichever is given. */
+row_set rows_with_approximation(const struct design *d, enum doubt doubt);
+bool order_is_doubtful(const struct design *d, struct result_pair *out); /* two values of a place: see DOUBT_ORDER */
+/* The same for different programs that take a lock. Any of them may win, so that is no doubt. */
+bool order_of_rivals_matters(const struct design *d);
+
+#endif

@@ -1,0 +1,165 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * unjudged.c - the writes and side effects that nothing judges, so that a design is only "SAFE, if".
+ *
+ * A requirement can mention a place and still hold whatever happens to it, as "at most once" does for a mail that is
+ * never sent. So this is mutation testing: the steps that change the place are taken out of the programs, and a
+ * requirement of the file must then break, with at most one fault.
+ *
+ * "At least once" also holds if only the first of two mails is sent. So each single execution is taken out of the run
+ * without faults too. Then a requirement must break, unless the place ends the same without it.
+ */
+#include "fuzz/check/answer/unjudged.h"
+
+#include "fuzz/check/prove/timed_space.h"
+#include "fuzz/exhaust/explore.h"
+
+struct mutant {
+    struct omission omission; /* first, so that the plan's pointer leads here */
+    const uint8_t *steps;     /* by instruction: it is left out */
+    uint32_t nth;             /* only this one of their executions, from 1; 0: all */
+    uint32_t seen; /* executions so far. It is no part of the world, so `nth` is only for runs without snapshots */
+};
+
+static struct mutant *mutant_of(const struct space *sp) { return (struct mutant *)sp->c.model.omission; }
+
+static bool mutant_omits(struct omission *self, uint32_t pc, uint16_t client, ns now)
+{
+    struct mutant *mutant = (struct mutant *)self;
+    (void)client;
+    (void)now;
+    return mutant->steps[pc] && (++mutant->seen == mutant->nth || mutant->nth == 0);
+}
+
+static uint64_t rules_listed_as_stated(const struct answer *a)
+{
+    uint64_t rules = 0;
+    for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
+        if (r->source == SOURCE_STATED)
+            rules |= r->wanted;
+    return rules;
+}
+
+#define EXECUTIONS_TRIED 32 /* the first so many */
+
+static bool absence_is_noticed(struct space *sp, uint64_t wanted)
+{
+    uint64_t frozen[OFFERS_MAX / 64] = {0};
+    struct explored found;
+    for (uint32_t k = 0; k < sp->n_frozen; k++)
+        frozen[k / 64] |= UINT64_C(1) << k % 64;
+    mutant_of(sp)->nth = 0;
+    explore(sp,
+            &(struct explore_options){
+                .faults = 1, .wanted = wanted, .memory = STATE_BYTES, .work = SMALL_SEARCH_WORK, .offers = frozen},
+            &found);
+    return found.found;
+}
+
+static bool play_without(struct player *p, uint32_t nth)
+{
+    mutant_of(p->sp)->nth = nth;
+    mutant_of(p->sp)->seen = 0;
+    return player_play(p, NULL);
+}
+
+static bool each_absence_is_noticed(struct space *sp, uint32_t subject, uint64_t wanted)
+{
+    struct player *p = player_new(sp, wanted);
+    bool noticed = p != NULL && play_without(p, NONE32);
+    const uint32_t executions = mutant_of(sp)->seen;
+    const uint64_t whole = noticed ? result_subject_hash(sp->c.judge, p->run->sim, subject) : 0;
+    for (uint32_t nth = 1; noticed && executions > 1 && nth <= executions && nth <= EXECUTIONS_TRIED; nth++)
+        noticed = play_without(p, nth) && (p->found || result_subject_hash(sp->c.judge, p->run->sim, subject) == whole);
+    player_free(p);
+    return noticed;
+}
+
+static void mutate(const struct design *d, struct answer *a, struct space *sp, uint64_t wanted)
+{
+    const struct model_plan *p = &sp->c.model;
+    uint8_t *steps = arena_alloc(&a->arena, p->n_code + 1);
+    struct mutant mutant = {.omission = {mutant_omits}, .steps = steps};
+    struct uncompared step;
+    ASSERT(p->n_code == d->c->model.n_code);
+    space_instrument(sp, arena_alloc(&a->arena, ran_bytes(p)), NULL, &mutant.omission);
+    sp->skips_history = true;
+    for (struct uncompared *u = a->unjudged.row; u < LIST_END(&a->unjudged) && !a->arena.failed; u++) {
+        if (u->kind == UNCOMPARED_EXPIRES)
+            continue;
+        for (uint32_t pc = 0; pc < p->n_code; pc++)
+            steps[pc] = result_uncompared(d->judge, pc, &step) && step.subject == u->subject;
+        u->may_be_missing = !absence_is_noticed(sp, wanted);
+        u->one_may_be_missing = u->may_be_missing || !each_absence_is_noticed(sp, u->subject, wanted);
+    }
+    space_instrument(sp, NULL, NULL, NULL);
+}
+
+static void try_mutants(const struct design *d, struct answer *a)
+{
+    static struct diags diags;
+    struct space *written = NULL;
+    struct timed_space t;
+    if (space_new(d->bare, d->case_index, 0, 0, RULES_OF_RESULTS, &diags, &written) != SPACE_OK)
+        return;
+    if (timed_open(&t, d, written, &WRITTEN_TIMING) == SPACE_OK)
+        mutate(d, a, t.sp, rules_listed_as_stated(a));
+    timed_close(&t, written);
+    space_free(written);
+}
+
+/* A step that no run came to cannot go wrong. The answer lists its handler or branch as one that never ran. */
+static bool was_reached(const struct answer *a, const struct instr *k)
+{
+    return k->line >= LINES_MAX || line_set_has(&a->reached.changes, k->line);
+}
+
+static void list_uncompared(const struct design *d, struct answer *a)
+{
+    const struct model_plan *p = &d->c->model;
+    struct uncompared step;
+    for (uint32_t pc = 0; pc < p->n_code && !a->arena.failed; pc++) {
+        if (!was_reached(a, &p->code[pc]) || !result_uncompared(d->judge, pc, &step))
+            continue;
+        uint32_t known = 0;
+        while (known < a->unjudged.n && a->unjudged.row[known].subject != step.subject)
+            known++;
+        if (known < a->unjudged.n)
+            a->unjudged.row[known].may_repeat |= step.may_repeat;
+        else
+            *LIST_ADD(&a->arena, &a->unjudged) = step;
+    }
+}
+
+/* A result says only whether a job is open. So a job that ends as "failed" looks like one that ends as "done". */
+static void list_ends_of_jobs(const struct design *d, struct answer *a)
+{
+    const struct model_plan *p = &d->c->model;
+    for (uint32_t table = 0; table < p->n_tables; table++) {
+        struct job_end first = {.subject = NONE32}, end;
+        bool differ = false;
+        for (uint32_t pc = 0; pc < p->n_code; pc++) {
+            if (p->code[pc].table != table || !was_reached(a, &p->code[pc]) || !result_job_end(d->judge, pc, &end))
+                continue;
+            if (first.subject == NONE32)
+                first = end;
+            differ |= end.state != first.state;
+        }
+        if (differ)
+            *LIST_ADD(&a->arena, &a->unjudged) = (struct uncompared){.subject = first.subject,
+                                                                     .kind = UNCOMPARED_JOB_END};
+    }
+}
+
+void find_unjudged_changes(const struct design *d, struct answer *a)
+{
+    list_uncompared(d, a);
+    if (a->unjudged.n > 0 && rules_listed_as_stated(a) != 0)
+        try_mutants(d, a);
+    uint32_t n = 0;
+    for (uint32_t i = 0; i < a->unjudged.n; i++)
+        if (a->unjudged.row[i].one_may_be_missing || a->unjudged.row[i].may_repeat)
+            a->unjudged.row[n++] = a->unjudged.row[i];
+    a->unjudged.n = n;
+    list_ends_of_jobs(d, a);
+}

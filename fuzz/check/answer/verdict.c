@@ -1,0 +1,152 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * verdict.c - takes the worst of the cells and requirements of a design, and chooses the example to show: see
+ * verdict.h.
+ */
+#include "fuzz/check/answer/verdict.h"
+
+#include "fuzz/check/answer/ranking.h"
+#include "fuzz/check/base/replay.h"
+
+static bool has_requirement(const struct answer *a, enum requirement_state state)
+{
+    return answer_first(a, state) != NULL;
+}
+
+/* A design needs at least one requirement that was put to the test, and none that is open. */
+static enum finding_kind worst_of_requirements(const struct answer *a)
+{
+    const struct requirement *broken = answer_first(a, REQUIREMENT_BROKEN);
+    if (broken != NULL && broken->wanted != WHOLE_WORK_WANTED)
+        return CELL_HARM;
+    const bool some_is_open = has_requirement(a, REQUIREMENT_UNDECIDED) || has_requirement(a, REQUIREMENT_NOT_TESTED);
+    const bool some_is_intact = has_requirement(a, REQUIREMENT_HOLDS) || has_requirement(a, REQUIREMENT_NOT_BROKEN);
+    if (some_is_open || !some_is_intact)
+        return CELL_UNDECIDED;
+    return broken != NULL ? CELL_HALF_DONE : CELL_SAFE;
+}
+
+static enum finding_kind worst_before(const struct design *d, enum row end)
+{
+    enum finding_kind worst = design_gap(d) != GAP_NONE ? CELL_UNDECIDED : CELL_SAFE;
+    for (uint32_t row = 0; row < end; row++)
+        worst = d->cell[row].kind > worst ? d->cell[row].kind : worst;
+    return worst;
+}
+
+enum finding_kind design_worst(const struct design *d)
+{
+    const enum finding_kind of_rows = worst_before(d, ROW_AFTER_CRASH);
+    if (d->answer == NULL)
+        return of_rows;
+    const enum finding_kind of_requirements = worst_of_requirements(d->answer);
+    return of_requirements > of_rows ? of_requirements : of_rows;
+}
+
+enum finding_kind design_worst_single(const struct design *d)
+{
+    const bool is_due_to_requirements = design_worst(d) > worst_before(d, ROW_AFTER_CRASH);
+    return is_due_to_requirements ? design_worst(d) : worst_before(d, ROW_OWN_FAULTS);
+}
+
+enum severity design_severity(const struct design *d)
+{
+    enum severity worst = design_worst(d) == CELL_HARM ? SEVERITY_HARM : SEVERITY_NONE;
+    for (uint32_t row = 0; row <= ROW_SEVERAL && worst < SEVERITY_HARM; row++) {
+        const enum severity severity = cell_severity(d, &d->cell[row]);
+        worst = severity > worst ? severity : worst;
+    }
+    return worst;
+}
+
+row_set reduced_rows(const struct design *d)
+{
+    row_set rows = 0;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+        rows |= cell_is_reduced(&d->cell[row]) ? ROW_BIT(row) : 0;
+    return rows;
+}
+
+bool design_has_error(const struct design *d)
+{
+    const struct check_cell *plain = &d->cell[ROW_NONE];
+    return plain->kind == CELL_HARM && plain->n_lines == 0 && plain->rule_bit == ERRORS_WANTED;
+}
+
+enum row design_worst_row(const struct design *d)
+{
+    enum row worst = ROW_NONE;
+    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+        if (cell_is_worse(&d->cell[row], &d->cell[worst]))
+            worst = row;
+    if (worst == ROW_NONE)
+        return worst;
+    /* A file has these two rows only by asking for them, so they win a tie. */
+    for (uint32_t row = ROW_EXCEPTION; row >= ROW_DEPLOY && d->c != NULL; row--)
+        if (d->cell[row].kind > CELL_SAFE && !cell_is_worse(&d->cell[worst], &d->cell[row]))
+            worst = row;
+    /* A crash is the plainest way to leave work half done. */
+    const bool crash_does_the_same = d->cell[worst].kind == CELL_HALF_DONE &&
+                                     d->cell[ROW_WORKER_CRASHES].kind == CELL_HALF_DONE;
+    return crash_does_the_same && !row_is_of_handlers(worst) ? ROW_WORKER_CRASHES : worst;
+}
+
+bool cell_fails(enum strictness strict, const struct check_cell *cell)
+{
+    return cell->kind == CELL_HARM || (cell->kind == CELL_HALF_DONE && strict != STRICT_NOT) ||
+           (cell->kind == CELL_TWO_HOLDERS && strict == STRICT_ALL);
+}
+
+/* Like design_worst_row(), but a row that fails the command goes before an undecided row. */
+static enum row worst_failing_row(const struct design *d, enum strictness strict)
+{
+    enum row worst = design_worst_row(d);
+    for (uint32_t row = 0; row <= ROW_SEVERAL && d->cell[worst].kind != CELL_HARM; row++)
+        if (cell_fails(strict, &d->cell[row]) &&
+            (!cell_fails(strict, &d->cell[worst]) || cell_is_worse(&d->cell[row], &d->cell[worst])))
+            worst = row;
+    return worst;
+}
+
+/* A model may be called safe only if each row of single faults that it has tried was swept. */
+static void assert_swept(const struct design *d)
+{
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+        ASSERT(d->cell[row].kind != CELL_NO_HARM_SEEN || d->cell[row].sample.is_real);
+}
+
+static enum design_verdict_kind kind_of(const struct design *d, const struct design_verdict *v)
+{
+    if (design_has_error(d))
+        return DESIGN_ERROR;
+    if (v->fails)
+        return v->cell.kind == CELL_HALF_DONE ? DESIGN_HALF_DONE : DESIGN_NOT_SAFE;
+    switch (design_worst(d)) {
+    case CELL_HARM: return DESIGN_NOT_SAFE;
+    case CELL_UNDECIDED: return DESIGN_UNDECIDED;
+    case CELL_HALF_DONE: return DESIGN_HALF_DONE;
+    default: break;
+    }
+    if (reduced_rows(d) != 0)
+        return DESIGN_NO_HARM_FOUND;
+    assert_swept(d);
+    return design_doubts(d) != 0 ? DESIGN_SAFE_IF : DESIGN_SAFE;
+}
+
+struct design_verdict design_verdict(const struct design *d, enum strictness strict)
+{
+    const struct requirement *r = d->answer == NULL ? NULL : answer_first(d->answer, REQUIREMENT_BROKEN);
+    const enum row row = worst_failing_row(d, strict);
+    struct design_verdict v = {.row = row, .cell = d->cell[row]};
+    if (r != NULL && (r->example->kind == v.cell.kind || r->example->kind == CELL_HARM) && !design_has_error(d)) {
+        v = (struct design_verdict){.row = r->row, .cell = *r->example, .broken = r};
+        if (!v.cell.sample.is_real)
+            v.cell.rule_bit = r->wanted;
+    }
+    const struct named_failure *first = design_first_failure(d);
+    if (first != NULL && first->cell.kind == v.cell.kind)
+        v = (struct design_verdict){.row = first->row, .cell = first->cell, .broken = first->broken};
+    v.fails = cell_fails(strict, &v.cell);
+    v.kind = kind_of(d, &v);
+    return v;
+}

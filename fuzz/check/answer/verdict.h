@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * verdict.h - combines the cells and requirements of a design into one verdict, for text, JSON and exit status.
+ *
+ * The worst result wins, in the order of enum finding_kind. For example, ten safe cells and one undecided cell give
+ * UNDECIDED. A gap (prove/witness.h) makes a design undecided at best, and a doubt (doubts.h) turns SAFE into "SAFE,
+ * if". A reduced search turns either into NO HARM FOUND. With --strict, lesser findings can fail too.
+ */
+#ifndef FENCEPOST_FUZZ_CHECK_ANSWER_VERDICT_H
+#define FENCEPOST_FUZZ_CHECK_ANSWER_VERDICT_H
+
+#include "fuzz/check/base/design.h"
+#include "fuzz/explain/classic.h"
+
+/* The failures of a design, with one example for each name. The first is the one to show: see failures.c. */
+#define NAMED_FAILURES_MAX 6
+struct named_failures {
+    uint32_t n;
+    struct named_failure {
+        struct diagnosis is;
+        enum row row;
+        struct check_cell cell;           /* it may do no harm, if the design has harm elsewhere */
+        const struct requirement *broken; /* NULL: it is the example of a cell */
+    } row[NAMED_FAILURES_MAX];
+};
+
+static inline const struct named_failure *design_first_failure(const struct design *d)
+{
+    return d->failures != NULL && d->failures->n > 0 ? d->failures->row : NULL;
+}
+
+row_set reduced_rows(const struct design *d);  /* a bit for each cell_is_reduced() */
+bool design_has_error(const struct design *d); /* as `run` would show it without any fault */
+/* The worst of its cells and its requirements. With a gap it is undecided at best. CELL_SAFE only says that
+ * nothing is worse: the verdict also asks reduced_rows() and design_doubts(). */
+enum finding_kind design_worst(const struct design *d);
+enum finding_kind design_worst_single(const struct design *d); /* leaves out the rows with several faults */
+enum row design_worst_row(const struct design *d);
+bool cell_fails(enum strictness strict, const struct check_cell *cell); /* it has harm, or what --strict counts so */
+
+struct design_verdict {
+    enum design_verdict_kind {
+        DESIGN_SAFE,
+        DESIGN_SAFE_IF,
+        DESIGN_NO_HARM_FOUND, /* all searches have finished, but some were reduced */
+        DESIGN_HALF_DONE,
+        DESIGN_UNDECIDED,
+        DESIGN_NOT_SAFE,
+        DESIGN_ERROR
+    } kind;
+    /* The example that the first line of the answer is about. */
+    enum row row;
+    struct check_cell cell;
+    bool fails;
+    const struct requirement *broken; /* the requirement whose example it is, or NULL */
+};
+struct design_verdict design_verdict(const struct design *d, enum strictness strict);
+
+enum severity design_severity(const struct design *d); /* the worst of its cells */
+
+#endif

@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * foreign_release.c - finds a run in which a late release frees the next holder's lock, as a plain DEL does.
+ *
+ * The search of a row ends at its first harm, which is usually the stale write of a paused holder. So a release that
+ * does not ask for the owner is held up for as long as the row allows. That run shows when the next holder gets the
+ * lock, and the fault is then made to end just after that. The example goes to answer/failures.c, to be named there.
+ * It changes no verdict.
+ */
+#include "fuzz/check/hunt/foreign_release.h"
+
+#include <string.h>
+
+#include "fuzz/check/base/replay.h"
+#include "fuzz/check/hunt/diagnosis.h"
+#include "fuzz/check/hunt/example.h"
+#include "model/tables/statement.h"
+#include "scenarios/src/analysis/steps.h"
+
+#define FAULTS_TRIED 12 /* at each release */
+
+static bool may_free_any_holder(const struct model_plan *p, const struct instr *k)
+{
+    if (k->op == OP_RELEASE)
+        return p->removed >> GATE_RELEASE_TOKEN & 1 || (is_custom(p, k->lock) && p->has_own_protocol);
+    if (k->origin != 0 || !step_writes_rows(k) || p->tables[k->table].kind != TABLE_LOCK || !statement_gives_up(p, k))
+        return false;
+    return !statement_asks_for_holder(p, k);
+}
+
+/* The last ones that the search has played. It goes backwards in time, so these have most holders still to come. */
+struct long_faults {
+    const struct space *sp;
+    uint32_t n;
+    struct schedule schedule[FAULTS_TRIED];
+};
+
+static bool keep_schedule(void *context, const struct schedule *schedule)
+{
+    struct long_faults *found = context;
+    const uint32_t kind = schedule->n == 1 ? found->sp->faults[schedule->row[0].fault].kind : FAULTS;
+    if ((kind == FAULT_PAUSE || kind == FAULT_DELAY) && !step_is_dated(schedule->row))
+        found->schedule[found->n++ % FAULTS_TRIED] = *schedule;
+    return true;
+}
+
+static struct check_cell lines_of(struct row_search *search, const struct schedule *s)
+{
+    struct check_cell lines = *search->cell;
+    cell_take_schedule(&lines, search->player, s);
+    lines.rule_bit = 0;
+    return lines;
+}
+
+/* From the run's fault to the next grant. 0: there is none. */
+static ns time_to_takeover(const struct run *r)
+{
+    uint32_t n = 0;
+    const struct record *trace = sim_trace(r->sim, &n), *fault = NULL;
+    for (uint32_t i = 0; i < n; i++) {
+        if (fault == NULL && record_is_fault(&trace[i]))
+            fault = &trace[i];
+        else if (fault != NULL && trace[i].verb == V_GRANTS)
+            return trace[i].at - fault->at;
+    }
+    return 0;
+}
+
+static struct side_example as_side_example(const struct check_cell *lines)
+{
+    struct side_example example = {.n_timing = lines->n_timing};
+    for (; example.n_lines < lines->n_lines; example.n_lines++) {
+        if (example.n_lines == SIDE_EXAMPLE_LINES || strlen(lines->line[example.n_lines]) >= sizeof *example.line)
+            return (struct side_example){0};
+        (void)append_text(example.line[example.n_lines], sizeof *example.line, 0, lines->line[example.n_lines]);
+    }
+    return example;
+}
+
+/* The example has the roundest length that ends while the next holder still has the lock. */
+static struct side_example shorten_to_takeover(struct row_search *search, struct schedule s)
+{
+    static const ns units[] = {NS_PER_S, 100 * NS_PER_MS, NS_PER_MS};
+    struct step *step = sized_step(search->sp, &s);
+    struct check_cell lines = lines_of(search, &s);
+    struct cell_run x = design_replay(search->d, &lines);
+    const bool comes_too_late = x.r == NULL || (x.c->sim.n_triggers > 0 && !x.c->sim.triggers->before);
+    const ns takeover = step == NULL || comes_too_late ? 0 : time_to_takeover(x.r);
+    cell_run_free(&x);
+    for (size_t i = 0; takeover > 0 && i < sizeof units / sizeof *units; i++) {
+        step->size = (takeover / units[i] + 1) * units[i];
+        if (step->size > offer_of(search->sp, step->fault)->most)
+            continue;
+        lines = lines_of(search, &s);
+        if (design_diagnose(search->d, &lines).classic == CLASSIC_FOREIGN_RELEASE)
+            return as_side_example(&lines);
+    }
+    return (struct side_example){0};
+}
+
+void find_foreign_release(struct row_search *search)
+{
+    const struct model_plan *p = &search->sp->c.model;
+    struct side_example *example = &search->cell->search.reached.foreign_release;
+    struct line_set tried = {0};
+    for (const struct instr *k = p->code; k < p->code + p->n_code && search->cell->lengths.bound > 0; k++) {
+        if (k->line >= LINES_MAX || line_set_has(&tried, k->line) || !may_free_any_holder(p, k))
+            continue;
+        struct long_faults found = {.sp = search->sp};
+        struct explored ignored;
+        const struct explore_options o = {.faults = 1,
+                                          .memory = STATE_BYTES,
+                                          .work = SMALL_SEARCH_WORK,
+                                          .only = search->offers,
+                                          .least_size = search->cell->lengths.bound,
+                                          .most_size = search->cell->lengths.bound,
+                                          .line = k->line,
+                                          .after_run = keep_schedule,
+                                          .context = &found};
+        line_set_put(&tried, k->line, true);
+        explore(search->sp, &o, &ignored);
+        for (uint32_t i = 0; i < found.n && i < FAULTS_TRIED && example->n_lines == 0; i++)
+            *example = shorten_to_takeover(search, found.schedule[(found.n - 1 - i) % FAULTS_TRIED]);
+    }
+}

@@ -1,0 +1,79 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * progress.c - merges the cells of several timings, and reports the result to the table: see progress.h.
+ */
+#include "fuzz/check/prove/progress.h"
+
+#include "fuzz/check/hunt/example_end.h"
+#include "fuzz/check/prove/proof.h"
+#include "fuzz/check/prove/set_up.h"
+
+void take_worse(struct check_cell *cell, struct check_cell other)
+{
+    for (uint32_t i = 0; i < LINES_MAX / 64; i++)
+        cell->by_line.ran.bits[i] |= other.by_line.ran.bits[i];
+    reached_join(&cell->search.reached, &other.search.reached);
+    record_join(&cell->search.record, &other.search.record);
+    cell->search.asked |= other.search.asked;
+    cell->harmless_runs += other.harmless_runs;
+    cell->sample.played += other.sample.played;
+    if (!cell_is_worse(&other, cell))
+        return;
+
+    /* The other cell's verdict and example count. It gets all that is true of the whole row. */
+    other.by_line.ran = cell->by_line.ran;
+    other.search.reached = cell->search.reached;
+    other.search.record = cell->search.record;
+    other.search.asked = cell->search.asked;
+    other.search.has_open_links = cell->search.has_open_links;
+    other.harmless_runs = cell->harmless_runs;
+    other.sample.played = cell->sample.played;
+    other.design.compared = cell->design.compared;
+    other.design.has_permits = cell->design.has_permits;
+    other.design.start_bound = cell->design.start_bound;
+    if (cell->old_value.n_lines > 0)
+        other.old_value = cell->old_value;
+    if (cell->kind != CELL_ABSENT) /* that field is about the file's timing, which comes first */
+        other.lengths.harmless_up_to = cell->lengths.harmless_up_to;
+    *cell = other;
+}
+
+static uint64_t saved_work(const struct cell_search *c) { return c->reduction == NULL ? 0 : c->reduction->saved_work; }
+
+static struct check_cell provisional_cell(const struct cell_search *c, enum task task, uint64_t more_work,
+                                          struct check_cell latest)
+{
+    struct check_cell so_far = c->cell;
+    if (task == TASK_DETAILS)
+        choose_end(c->d, &latest);
+    if (task == TASK_OTHER_TIMINGS) /* if the design turns out to be unsafe, the file's timing is enough */
+        latest.kind = CELL_ABSENT;
+    take_worse(&so_far, latest);
+    so_far.search.next = task;
+    so_far.search.work = c->work + more_work;
+    so_far.search.needs = c->needs;
+    so_far.search.saved_work = saved_work(c);
+    so_far.search.timings = c->d->set_up == NULL ? 0 : c->d->set_up->n_timings;
+    return so_far;
+}
+
+bool cell_waits_for(struct cell_search *c, enum task task, uint64_t more_work, const struct check_cell *found)
+{
+    while (!c->ended && !allows(c->allowed, task, c->work + more_work)) {
+        const struct check_cell so_far = provisional_cell(c, task, more_work, *found);
+        c->ended = !c->report(c, &so_far);
+    }
+    if (c->allowed.reduces && c->reduction != NULL)
+        c->reduction->is_on = c->cell.search.reached.is_reduced = true;
+    return !c->ended;
+}
+
+void cell_report_end(struct cell_search *c)
+{
+    c->cell.search.next = TASK_NONE;
+    c->cell.search.work = c->work;
+    c->cell.search.saved_work = saved_work(c);
+    c->cell.search.record.has_all_timings = true;
+    if (!c->ended)
+        (void)c->report(c, &c->cell);
+}

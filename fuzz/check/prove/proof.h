@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * proof.h - the one way in which a cell becomes safe.
+ *
+ * All searches leave a harmless cell as CELL_NO_HARM_SEEN. Each sweep over all faults of a row also leaves a *record*:
+ * how it ended, and how many of its runs had no verdict. When the table is done with a cell, cell_make_safe() checks
+ * the record of all its sweeps. A search that went wrong then stops the program, and does not give a false SAFE.
+ *
+ * A safe cell is a proof for these runs: one fault of its row, of any length up to the cell's bound, at any moment,
+ * with the file's timing and the other timings of timing.h. What a search has left out beyond that is noted in the
+ * cell's `search.reached`, and turns SAFE into "SAFE, if" (answer/doubts.h).
+ */
+#ifndef FENCEPOST_FUZZ_CHECK_PROVE_PROOF_H
+#define FENCEPOST_FUZZ_CHECK_PROVE_PROOF_H
+
+#include "fuzz/check/base/cell.h"
+#include "fuzz/exhaust/explore.h"
+
+/* The record of one sweep over all faults of a row. */
+struct search_record record_of_sweep(const struct explored *swept, bool has_harm);
+void record_join(struct search_record *all, const struct search_record *more); /* adds `more` to `all` */
+
+/* Makes a cell with CELL_NO_HARM_SEEN safe, and asserts that the record proves it. A design that is unsafe anyway needs
+ * only the file's timing, and the answer says so. */
+void cell_make_safe(struct check_cell *cell, const struct search_record *record, bool is_design_unsafe);
+
+#endif

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * second_search.h - when a row gets a second search with an approximation, and which of the two searches counts.
+ *
+ * An exact answer is worth more, even if it is slow. But loops can give it far more runs than the budget allows, and to
+ * find that out by trying takes minutes. So the exact search waits early, while a copy of the design is searched with
+ * one approximation (approximation.h chooses it):
+ *
+ *     polls and rounds   if it polls very often, or has a leader that writes in every round   SAFE, if
+ *     reduced            any other design whose exact search looks long                       NO HARM FOUND
+ *
+ * The second search also shows how much work the exact search would need:
+ *
+ *     it found harm                       that counts, because it was replayed as written
+ *     the estimate exceeds the budget     the second search counts, and the exact one ends
+ *     else                                the exact search goes on. The second counts if that fails or is stopped
+ *
+ *  1. No row is searched a third time. If a search without polls and rounds is too long as well, it goes on from where
+ *     it is as a reduced search.
+ *  2. A reduced cell replaces an exact search only after that has had a 16th of the budget, or if the design is unsafe.
+ */
+#ifndef FENCEPOST_FUZZ_CHECK_PROVE_SECOND_SEARCH_H
+#define FENCEPOST_FUZZ_CHECK_PROVE_SECOND_SEARCH_H
+
+#include "fuzz/check/prove/column.h"
+
+/* All are called between two rounds of the table. */
+
+/* Searches the rows that are due for it, in copies of their designs, and keeps those cells in each column. */
+void search_second_time(struct table *t);
+/* Gives the design its second cells, where no exact cell will come. */
+void take_second_cells(const struct table *t, struct column *c);
+
+/* For the column of a second search: lets its sweeps go on as reduced ones, if they would not finish otherwise. */
+void reduce_if_too_long(struct column *c, bool has_used_budget);
+/* Whether the approximation of such a column saves so little in this row that the search is not worth its work. */
+bool gains_nothing(const struct column *c, enum row row);
+
+#endif

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * start_times.c - sweeps the start time of each worker, and sorts what that finds: see start_times.h.
+ */
+#include "fuzz/check/prove/start_times.h"
+
+#include "fuzz/check/base/row_search.h"
+#include "fuzz/check/prove/reached.h"
+#include "fuzz/check/prove/row.h"
+#include "fuzz/check/prove/timed_space.h"
+#include "fuzz/exhaust/explore.h"
+#include "fuzz/safeguards/trial.h"
+#include "fuzz/schedules/order.h"
+#include "fuzz/schedules/phases.h"
+
+struct start_search {
+    struct check_cell *cell;
+    struct space *sp; /* its runs are long enough for the latest start */
+    rule_set wanted;
+    uint64_t work_left;
+};
+
+static struct explored sweep_starts(struct start_search *search, uint16_t process, ns least, ns most, rule_set wanted)
+{
+    const struct explore_options o = {.wanted = wanted,
+                                      .lesser = wanted & WHOLE_WORK_WANTED,
+                                      .memory = STATE_BYTES,
+                                      .work = search->work_left + 1,
+                                      .start = start_step(search->sp, process, most),
+                                      .least_start = least};
+    struct explored swept;
+    explore(search->sp, &o, &swept);
+    search->work_left = work_minus(search->work_left, swept.work);
+    search->cell->harmless_runs += swept.harmless;
+    return swept;
+}
+
+/* A sweep finds the first nanosecond of a harmful range. Returns the roundest later start that does the same. */
+static struct step rounded_start(struct space *sp, const struct schedule *found, rule_set broken, bool is_due_to_order)
+{
+    uint32_t i = 0;
+    while (!step_moves_start(sp, found->row[i]))
+        i++;
+    ASSERT(i < found->n);
+    struct schedule tried = *found;
+    struct player *p = player_new(sp, broken);
+    bool is_same = false;
+    for (ns unit = NS_PER_S; p != NULL && unit > 1 && !is_same; unit /= 10) {
+        tried.row[i].size = (found->row[i].size + unit - 1) / unit * unit;
+        const bool was_played = player_play(p, &tried);
+        is_same = was_played && (is_due_to_order ? p->is_due_to_order : p->found);
+    }
+    player_free(p);
+    return is_same ? tried.row[i] : found->row[i];
+}
+
+static void note_if_unfinished(struct check_cell *cell, uint16_t process, const struct explored *swept)
+{
+    if (swept->rest == EXPLORE_STOPPED)
+        cell_give_up(cell, OPEN_BY_STOP);
+    else if (swept->rest == EXPLORE_NO_MEMORY)
+        cell_give_up(cell, OPEN_BY_MEMORY);
+    else if (swept->rest != EXPLORE_COMPLETE || swept->not_compared + swept->too_short > 0)
+        cell->search.reached.open_starts |= process_bit(process);
+}
+
+/* Looks for a start in this range that does harm among rivals. The first harm that is due to the order ends a run, so
+ * the sweep is repeated for the other rules. */
+static struct counterexample search_range(struct start_search *search, uint16_t process, ns least, ns most)
+{
+    for (rule_set wanted = search->wanted; least <= most && wanted != 0;) {
+        const struct explored swept = sweep_starts(search, process, least, most, wanted);
+        if (swept.found)
+            return counterexample_of(&swept);
+        note_if_unfinished(search->cell, process, &swept);
+        if (swept.by_order.rules == 0)
+            break;
+        const struct step start = rounded_start(search->sp, &swept.by_order.schedule, swept.by_order.first, true);
+        note_assumed_start(&search->cell->search.reached, search->sp, start, swept.by_order.first);
+        wanted &= ~swept.by_order.rules;
+    }
+    return NO_COUNTEREXAMPLE;
+}
+
+/* Sweeps the starts of a periodic node within its first period. Returns whether they are free of harm, so that its
+ * later starts say something new. The file may have fixed its phase, or confirmed a common start. */
+static bool search_first_period(struct start_search *search, uint16_t process, ns period)
+{
+    const struct compiled *c = &search->sp->c;
+    struct search_reach *reached = &search->cell->search.reached;
+    const ns written = written_start(&c->sim, process);
+    if (c->confirmed >> DOUBT_TOGETHER & 1)
+        return false;
+    const struct explored swept = sweep_starts(search, process, written + LAG_MAX + 1, written + LAG_MAX + period,
+                                               search->wanted);
+    const bool does_harm = swept.found || swept.by_order.rules != 0;
+    if (does_harm && !(c->fixed_starts & process_bit(process)))
+        reached->needs_common_start = true;
+    else if (!does_harm && swept.rest != EXPLORE_COMPLETE)
+        reached->open_starts |= process_bit(process);
+    return !does_harm;
+}
+
+/* Whether an earlier worker's sweep stands for this one's. Messages, random numbers, the retries of a majority election
+ * and replicas all go by the order of the nodes, also if these are alike. */
+static bool is_covered_by_earlier_worker(const struct space *sp, uint16_t process)
+{
+    const struct model_plan *p = &sp->c.model;
+    bool goes_by_order = p->has_node_steps || p->n_drawers > 0 || p->n_replicas > 0;
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        goes_by_order |= p->locks[i].kind == LOCK_QUORUM;
+    return sp->role[process] != process && !goes_by_order;
+}
+
+/* Starts up to LAG_MAX after the written one only decide ties, which have a search of their own. */
+static struct counterexample search_worker(struct start_search *search, const struct space *written, uint16_t process)
+{
+    const ns start = written_start(&written->c.sim, process), period = period_among_periodic(&written->c, process);
+    const bool can_move = written->role[process] != NONE16 && !keeps_stated_start(&written->c, process);
+    if (!can_move || is_covered_by_earlier_worker(written, process))
+        return NO_COUNTEREXAMPLE;
+    if (period > 0) {
+        const bool is_harmless = search_first_period(search, process, period);
+        if (!is_harmless)
+            return NO_COUNTEREXAMPLE;
+    }
+    const struct counterexample later = search_range(search, process, start + LAG_MAX + 1 + period,
+                                                     time_sum(start, written->start_bound));
+    if (later.found || period > 0)
+        return later;
+    return search_range(search, process, 1, start - 1);
+}
+
+static struct timing search_workers(struct start_search *search, const struct space *written)
+{
+    struct timing worst = WRITTEN_TIMING;
+    for (uint16_t process = 0; process < (uint16_t)written->c.sim.n_processes; process++) {
+        if (search->cell->kind >= CELL_UNDECIDED)
+            break;
+        const struct counterexample run = search_worker(search, written, process);
+        if (!run.found)
+            continue;
+        const struct step start = rounded_start(search->sp, &run.schedule, culprit_bit(run.culprit), false);
+        worst = timing_with_start(written, process, start.size);
+        if (run.culprit.invariant != INV_WHOLE_WORK)
+            break;
+        search->wanted &= ~WHOLE_WORK_WANTED; /* only harm would be worse */
+    }
+    return worst;
+}
+
+struct timing find_harmful_start(const struct design *d, struct space *written, struct check_cell *cell)
+{
+    struct timed_space timed;
+    struct timing worst = WRITTEN_TIMING;
+    const enum space_problem problem = timed_open_for_starts(&timed, d, written);
+    cell->design.start_bound = written->start_bound;
+    if (problem == SPACE_OK) {
+        struct space *sp = timed.sp;
+        const rule_set rules = design_harms(d, sp->whole) | (design_lesser(d, sp->whole) & WHOLE_WORK_WANTED);
+        struct start_search search = {.cell = cell,
+                                      .sp = sp,
+                                      .wanted = space_judged_rules(sp, rules & ~RULE_BIT(INV_LINEARIZABLE)),
+                                      .work_left = d->o->work / SHARE_STARTS};
+        search_prepare(sp, search.wanted & ~WHOLE_WORK_WANTED, &cell->search.reached.excused);
+        sp->passes_over_order = true;
+        worst = search_workers(&search, written);
+        sp->passes_over_order = false;
+        space_note_excuses_in(sp, NULL);
+        cell->search.asked |= trial_asked(d->bare, sp);
+    } else {
+        cell->search.reached.open_starts = UINT64_MAX;
+    }
+    timed_close(&timed, written);
+    return worst;
+}

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * timed_space.h - the space (fuzz/schedules/space.h) in which a design is searched with one timing, and with a late
+ * enough end.
+ *
+ * A run that ends during a fault would hide the harm that follows. So faults begin only until `last_start`, and the
+ * run then goes on for the longest fault and the recovery:
+ *
+ *     0s ---- faults begin ---- last_start ---- longest fault ---- recovery ---- until
+ *
+ * `last_start` is the file's own end, or later if some step has not run by then. Further rounds of a loop need no
+ * faults of their own.
+ *
+ * All changes are `start`, `net` and `until` lines that are added to the file, so `--only` can replay them.
+ * A parameter `written` is the space with the file's own timing and end.
+ */
+#ifndef FENCEPOST_FUZZ_CHECK_PROVE_TIMED_SPACE_H
+#define FENCEPOST_FUZZ_CHECK_PROVE_TIMED_SPACE_H
+
+#include "fuzz/check/base/design.h"
+#include "fuzz/check/prove/timing.h"
+
+struct timed_space {
+    struct space *sp;          /* `written` itself, if nothing had to change */
+    struct scenario *scenario; /* the file with the added lines; NULL: there are none */
+    struct check_cell lines;   /* an empty cell with the lines of this timing, its `unjudged` and its `leeway` */
+};
+
+/* Makes t->sp. Call timed_close() also after a failure. */
+enum space_problem timed_open(struct timed_space *t, const struct design *d, struct space *written,
+                              const struct timing *timing);
+/* Like timed_open(), for one row. It may shorten the faults (keepalive.h), also those of `written`. */
+enum space_problem timed_open_row(struct timed_space *t, const struct design *d, struct space *written,
+                                  const struct timing *timing, enum row row);
+bool row_has_own_timing(const struct space *written, enum row row); /* so that it differs from timed_open() */
+/* For runs without faults, in which any worker may start up to `start_bound` later. */
+enum space_problem timed_open_for_starts(struct timed_space *t, const struct design *d, struct space *written);
+void timed_close(struct timed_space *t, const struct space *written);
+
+/* In the run without faults, the last line that first runs between the file's end and `until`. Line 0: there is none.
+ * If memory runs out, the step is later than any fault. */
+struct new_step {
+    uint32_t line;
+    ns at;
+};
+struct new_step last_new_step(const struct space *written, ns until);
+ns last_fault_start(const struct space *written); /* with the written starts */
+
+#endif
