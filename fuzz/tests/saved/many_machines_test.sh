@@ -13,7 +13,7 @@ if ! command -v parallel >/dev/null; then
     conclude
     exit
 fi
-sed -n '/^## Many machines/,/^## libFuzzer/s/^    //p' "$tree/scenarios/manual/fuzzing.md" >recipe
+sed -n 's/^    //p' "$tree/scenarios/manual/many-machines.md" >recipe
 mkdir bin whole killed
 cat >bin/fencepost <<END
 #!/bin/sh
