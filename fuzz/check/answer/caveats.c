@@ -6,6 +6,7 @@
 
 #include "fuzz/check/answer/undone.h"
 #include "fuzz/check/answer/verdict.h"
+#include "fuzz/check/base/row_of.h"
 #include "fuzz/schedules/order.h"
 #include "fuzz/schedules/phases.h"
 #include "fuzz/schedules/skew.h"
@@ -104,7 +105,7 @@ static void add_untried_faults(const struct design *d, struct answer *a)
     if (space_new(d->bare, d->case_index, 0, 0, 0, &problems, &sp) != SPACE_OK)
         return;
     caveats_add_untried(&a->arena, &a->caveats, sp, d->c);
-    for (uint32_t i = 0; cell_was_tried(d->cell[ROW_DEPLOY].kind) && i < sp->first_order; i++)
+    for (uint32_t i = 0; cell_was_tried(d->cell[ROW_DEPLOY].kind) && i < n_fault_offers(sp); i++)
         if (sp->offers[i].kind == FAULT_DEPLOY)
             note_deployment(d, a, sp->offers[i].victim);
     if (design_worst(d) != CELL_HARM)

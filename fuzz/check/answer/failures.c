@@ -2,9 +2,10 @@
  *
  * failures.c - names the failures of a design (fuzz/explain/classic.h), and chooses the one that is shown first.
  *
- * A pause breaks every lock whose store compares no token. So if a design also releases its lock with a plain DEL, that
- * is the user's own mistake, and comes first. Each failing cell and requirement gets a diagnosis of its example, and
- * the best example of each name is kept. Nothing here changes a verdict.
+ * Each failing cell and requirement gets a diagnosis of its example, and the best example of each name is kept. The
+ * failures are ordered by enum concern, and then by enum failure_class. For example, a pause breaks every lock whose
+ * store compares no token. If a design also releases its lock with a plain DEL, that is the user's own mistake, and
+ * comes first, unless the file states a requirement that only the pause breaks. Nothing here changes a verdict.
  */
 #include "fuzz/check/answer/failures.h"
 
@@ -17,12 +18,12 @@
 /* --- the order --------------------------------------------------------------------------------------------------- */
 
 enum failure_class {
-    CLASS_SPECIFIC,
-    CLASS_GENERIC,
-    CLASS_OF_SERVICE,
-    CLASS_UNNAMED,
-    CLASS_LESSER, /* half-done work beside harm, unless it comes from a specific mistake */
-    CLASS_LEFT_OUT
+    CLASS_SPECIFIC,   /* a mistake of this design, such as a release that does not check the owner */
+    CLASS_GENERIC,    /* a weakness of every design of its kind, such as a stale write without fencing tokens */
+    CLASS_OF_SERVICE, /* a weakness that a built-in service has by itself, and that the file has not asked for */
+    CLASS_UNNAMED,    /* no classic failure fits */
+    CLASS_LESSER,     /* half-done work beside harm, unless it comes from a specific mistake */
+    CLASS_LEFT_OUT    /* any other finding that is milder than the design's worst. It is not shown */
 };
 
 bool failure_is_specific(const struct named_failure *f)
@@ -42,8 +43,13 @@ static enum failure_class class_of(const struct design *d, const struct named_fa
     return f->is.is_of_service ? CLASS_OF_SERVICE : CLASS_GENERIC;
 }
 
-/* What the file itself is about. The lower, the more so. */
-enum concern { CONCERN_BUG, CONCERN_STATED, CONCERN_OWN_FAULTS, CONCERN_NONE };
+/* How much the file itself is about a failure. The lower, the more so. */
+enum concern {
+    CONCERN_BUG,        /* this case should hold, and fix the rule that another case `violates` */
+    CONCERN_STATED,     /* it breaks a line of the file, such as `always: expect ...` */
+    CONCERN_OWN_FAULTS, /* the fault lines of the file, such as `at 1s: pause w1`, give the same failure */
+    CONCERN_NONE
+};
 
 struct ranking {
     const struct design *d;
@@ -52,7 +58,7 @@ struct ranking {
 
 static enum concern concern_of(const struct ranking *r, const struct named_failure *f)
 {
-    const bool is_single = f->row < ROW_OWN_FAULTS;
+    const bool is_single = row_is_single(f->row);
     if (f->cell.kind != design_worst(r->d))
         return CONCERN_NONE;
     if (f->broken != NULL && is_single && f->broken->wanted & r->d->answer->bugs)
@@ -98,7 +104,8 @@ static void add_candidate(struct candidates *all, const struct design *d, struct
         if (is_same_run(&known->cell, &f.cell))
             return;
     f.is = design_diagnose(d, &f.cell);
-    f.is.is_split_brain &= f.cell.rule_bit != 0; /* the example of a release ends before what follows from it */
+    if (f.cell.rule_bit == 0) /* the example of a foreign release shows only that release, and no split-brain yet */
+        f.is.is_split_brain = false;
     *LIST_ADD(&all->arena, &all->list) = f;
 }
 
@@ -115,14 +122,15 @@ static void add_requirements(struct candidates *all, const struct design *d)
     }
 }
 
-/* Every lease allows an overlap, so the example of one shows no mistake. */
 static bool may_show_mistake(const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
-    if (row > ROW_NONE && row < ROW_OWN_FAULTS && d->cell[ROW_NONE].kind == CELL_HARM && cell->faults == 0)
+    const bool repeats_run_without_faults = row != ROW_NONE && row_is_single(row) && cell->faults == 0;
+    if (repeats_run_without_faults && d->cell[ROW_NONE].kind == CELL_HARM)
         return false;
-    return cell->kind == CELL_HARM || cell->kind == CELL_HALF_DONE ||
-           (cell->kind == CELL_TWO_HOLDERS && !(cell->rule_bit & OVERLAP_RULES));
+    if (cell->kind == CELL_TWO_HOLDERS) /* every lease allows an overlap, so that shows no mistake */
+        return !(cell->rule_bit & OVERLAP_RULES);
+    return cell->kind == CELL_HARM || cell->kind == CELL_HALF_DONE;
 }
 
 static void add_foreign_release(struct candidates *all, const struct design *d, enum row row)
@@ -136,15 +144,16 @@ static void add_foreign_release(struct candidates *all, const struct design *d, 
         add_candidate(all, d, f);
 }
 
+/* The worst cell, and then all others in the order of the table, which goes from ordinary faults to rare ones. */
 static void add_cells(struct candidates *all, const struct design *d)
 {
     const enum row worst = design_worst_row(d);
     if (may_show_mistake(d, worst))
         add_candidate(all, d, (struct named_failure){.row = worst, .cell = d->cell[worst]});
-    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+    for (uint32_t row = 0; !row_is_takeover(row); row++)
         if (may_show_mistake(d, row))
             add_candidate(all, d, (struct named_failure){.row = row, .cell = d->cell[row]});
-    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+    for (uint32_t row = 0; row_is_single(row); row++)
         add_foreign_release(all, d, row);
 }
 

@@ -8,12 +8,15 @@
 #include "fuzz/check/answer/ranking.h"
 #include "fuzz/check/base/replay.h"
 
+#define JUDGED_ROWS (ROW_SEVERAL + 1) /* the later rows are measurements */
+
 static bool has_requirement(const struct answer *a, enum requirement_state state)
 {
     return answer_first(a, state) != NULL;
 }
 
-/* A design needs at least one requirement that was put to the test, and none that is open. */
+/* A design needs at least one requirement that was put to the test, and none that is open. Each broken one is harm,
+ * except the rule whole-work. A requirement is "not broken" in place of "holds" if some search was reduced. */
 static enum finding_kind worst_of_requirements(const struct answer *a)
 {
     const struct requirement *broken = answer_first(a, REQUIREMENT_BROKEN);
@@ -36,7 +39,7 @@ static enum finding_kind worst_before(const struct design *d, enum row end)
 
 enum finding_kind design_worst(const struct design *d)
 {
-    const enum finding_kind of_rows = worst_before(d, ROW_AFTER_CRASH);
+    const enum finding_kind of_rows = worst_before(d, JUDGED_ROWS);
     if (d->answer == NULL)
         return of_rows;
     const enum finding_kind of_requirements = worst_of_requirements(d->answer);
@@ -45,14 +48,14 @@ enum finding_kind design_worst(const struct design *d)
 
 enum finding_kind design_worst_single(const struct design *d)
 {
-    const bool is_due_to_requirements = design_worst(d) > worst_before(d, ROW_AFTER_CRASH);
+    const bool is_due_to_requirements = design_worst(d) > worst_before(d, JUDGED_ROWS);
     return is_due_to_requirements ? design_worst(d) : worst_before(d, ROW_OWN_FAULTS);
 }
 
 enum severity design_severity(const struct design *d)
 {
     enum severity worst = design_worst(d) == CELL_HARM ? SEVERITY_HARM : SEVERITY_NONE;
-    for (uint32_t row = 0; row <= ROW_SEVERAL && worst < SEVERITY_HARM; row++) {
+    for (uint32_t row = 0; row < JUDGED_ROWS && worst < SEVERITY_HARM; row++) {
         const enum severity severity = cell_severity(d, &d->cell[row]);
         worst = severity > worst ? severity : worst;
     }
@@ -76,15 +79,18 @@ bool design_has_error(const struct design *d)
 enum row design_worst_row(const struct design *d)
 {
     enum row worst = ROW_NONE;
-    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+    for (uint32_t row = 0; row < JUDGED_ROWS; row++)
         if (cell_is_worse(&d->cell[row], &d->cell[worst]))
             worst = row;
     if (worst == ROW_NONE)
         return worst;
-    /* A file has these two rows only by asking for them, so they win a tie. */
-    for (uint32_t row = ROW_EXCEPTION; row >= ROW_DEPLOY && d->c != NULL; row--)
-        if (d->cell[row].kind > CELL_SAFE && !cell_is_worse(&d->cell[worst], &d->cell[row]))
-            worst = row;
+    /* A file has these two rows only by asking for them, so they win a tie. Real programs have no plan. */
+    static const enum row asked_for[] = {ROW_EXCEPTION, ROW_DEPLOY};
+    for (size_t i = 0; i < sizeof asked_for / sizeof *asked_for && d->c != NULL; i++) {
+        const struct check_cell *cell = &d->cell[asked_for[i]];
+        if (cell->kind > CELL_SAFE && !cell_is_worse(&d->cell[worst], cell))
+            worst = asked_for[i];
+    }
     /* A crash is the plainest way to leave work half done. */
     const bool crash_does_the_same = d->cell[worst].kind == CELL_HALF_DONE &&
                                      d->cell[ROW_WORKER_CRASHES].kind == CELL_HALF_DONE;
@@ -101,18 +107,20 @@ bool cell_fails(enum strictness strict, const struct check_cell *cell)
 static enum row worst_failing_row(const struct design *d, enum strictness strict)
 {
     enum row worst = design_worst_row(d);
-    for (uint32_t row = 0; row <= ROW_SEVERAL && d->cell[worst].kind != CELL_HARM; row++)
+    for (uint32_t row = 0; row < JUDGED_ROWS && d->cell[worst].kind != CELL_HARM; row++)
         if (cell_fails(strict, &d->cell[row]) &&
             (!cell_fails(strict, &d->cell[worst]) || cell_is_worse(&d->cell[row], &d->cell[worst])))
             worst = row;
     return worst;
 }
 
-/* A model may be called safe only if each row of single faults that it has tried was swept. */
-static void assert_swept(const struct design *d)
+/* Whether a row of a model has seen no harm, but has not become safe. That is so while the table is under way. */
+static bool has_row_without_proof(const struct design *d)
 {
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
-        ASSERT(d->cell[row].kind != CELL_NO_HARM_SEEN || d->cell[row].sample.is_real);
+        if (d->cell[row].kind == CELL_NO_HARM_SEEN && !d->cell[row].sample.is_real)
+            return true;
+    return false;
 }
 
 static enum design_verdict_kind kind_of(const struct design *d, const struct design_verdict *v)
@@ -121,31 +129,44 @@ static enum design_verdict_kind kind_of(const struct design *d, const struct des
         return DESIGN_ERROR;
     if (v->fails)
         return v->cell.kind == CELL_HALF_DONE ? DESIGN_HALF_DONE : DESIGN_NOT_SAFE;
-    switch (design_worst(d)) {
-    case CELL_HARM: return DESIGN_NOT_SAFE;
-    case CELL_UNDECIDED: return DESIGN_UNDECIDED;
-    case CELL_HALF_DONE: return DESIGN_HALF_DONE;
-    default: break;
-    }
+    const enum finding_kind worst = design_worst(d);
+    if (worst == CELL_HARM)
+        return DESIGN_NOT_SAFE;
+    if (worst == CELL_UNDECIDED)
+        return DESIGN_UNDECIDED;
+    if (worst == CELL_HALF_DONE)
+        return DESIGN_HALF_DONE;
+    ASSERT(worst == CELL_SAFE || worst == CELL_TWO_HOLDERS);
     if (reduced_rows(d) != 0)
         return DESIGN_NO_HARM_FOUND;
-    assert_swept(d);
+    if (has_row_without_proof(d))
+        return DESIGN_UNDECIDED;
     return design_doubts(d) != 0 ? DESIGN_SAFE_IF : DESIGN_SAFE;
+}
+
+/* The example is that of the first named failure (failures.h). A design that has none yet shows that of its most
+ * important broken requirement, or else that of its worst cell. Neither may show less than the worst cell does. */
+static struct design_verdict choose_example(const struct design *d, enum strictness strict)
+{
+    const enum row row = worst_failing_row(d, strict);
+    struct design_verdict v = {.row = row, .cell = d->cell[row]};
+    const struct requirement *broken = d->answer == NULL ? NULL : answer_first(d->answer, REQUIREMENT_BROKEN);
+    const bool shows_as_much = broken != NULL &&
+                               (broken->example->kind == v.cell.kind || broken->example->kind == CELL_HARM);
+    if (shows_as_much && !design_has_error(d)) {
+        v = (struct design_verdict){.row = broken->row, .cell = *broken->example, .broken = broken};
+        if (!v.cell.sample.is_real) /* real programs name their rules in another way */
+            v.cell.rule_bit = broken->wanted;
+    }
+    const struct named_failure *first = design_first_failure(d);
+    if (first != NULL && first->cell.kind == v.cell.kind)
+        return (struct design_verdict){.row = first->row, .cell = first->cell, .broken = first->broken};
+    return v;
 }
 
 struct design_verdict design_verdict(const struct design *d, enum strictness strict)
 {
-    const struct requirement *r = d->answer == NULL ? NULL : answer_first(d->answer, REQUIREMENT_BROKEN);
-    const enum row row = worst_failing_row(d, strict);
-    struct design_verdict v = {.row = row, .cell = d->cell[row]};
-    if (r != NULL && (r->example->kind == v.cell.kind || r->example->kind == CELL_HARM) && !design_has_error(d)) {
-        v = (struct design_verdict){.row = r->row, .cell = *r->example, .broken = r};
-        if (!v.cell.sample.is_real)
-            v.cell.rule_bit = r->wanted;
-    }
-    const struct named_failure *first = design_first_failure(d);
-    if (first != NULL && first->cell.kind == v.cell.kind)
-        v = (struct design_verdict){.row = first->row, .cell = first->cell, .broken = first->broken};
+    struct design_verdict v = choose_example(d, strict);
     v.fails = cell_fails(strict, &v.cell);
     v.kind = kind_of(d, &v);
     return v;

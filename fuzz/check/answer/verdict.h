@@ -2,9 +2,17 @@
  *
  * verdict.h - combines the cells and requirements of a design into one verdict, for text, JSON and exit status.
  *
- * The worst result wins, in the order of enum finding_kind. For example, ten safe cells and one undecided cell give
- * UNDECIDED. A gap (prove/witness.h) makes a design undecided at best, and a doubt (doubts.h) turns SAFE into "SAFE,
- * if". A reduced search turns either into NO HARM FOUND. With --strict, lesser findings can fail too.
+ * The worst result wins. From best to worst, the results of a cell (base/cell.h) give these verdicts:
+ *
+ *     absent, not tried       none: the row has no faults
+ *     no harm seen            NO HARM FOUND if the search was reduced. For the samples and the file's own faults, none
+ *     safe, two holders       SAFE, or "SAFE, if" with a doubt (doubts.h). Two holders that hurt no data are no harm
+ *     half done               HALF DONE
+ *     undecided               UNDECIDED, as also with a gap (prove/witness.h) or an untested requirement
+ *     harm                    NOT SAFE
+ *
+ * The rows come in this order: no fault, each single fault, the file's own faults, samples with several faults, and
+ * measurements, which do not count. With --strict, two holders and half-done work can fail too.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_ANSWER_VERDICT_H
 #define FENCEPOST_FUZZ_CHECK_ANSWER_VERDICT_H

@@ -7,7 +7,9 @@
 #include "fuzz/check/base/holders.h"
 #include "model/program/graph.h"
 
-/* The longest period at which a program looks at the primary. */
+#define AFTER_START_UP (NS_PER_S + 10 * NS_PER_MS) /* and just after a health check that runs each second */
+
+/* The longest period of a background loop, such as a health check of the primary, but at least 1s. */
 static ns watch_period(const struct model_plan *p)
 {
     ns period = NS_PER_S;
@@ -32,7 +34,7 @@ static void find_moments(struct primary_loss *t)
     }
     t->n = writes < WRITES_MAX ? writes : WRITES_MAX;
     for (uint32_t i = 0; i < SPREAD; i++)
-        t->moment[t->n++] = NS_PER_S + 10 * NS_PER_MS + watch_period(&t->sp->c.model) * i / SPREAD;
+        t->moment[t->n++] = AFTER_START_UP + watch_period(&t->sp->c.model) * i / SPREAD;
 }
 
 struct primary_loss primary_loss_open(struct space *sp)

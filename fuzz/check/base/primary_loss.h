@@ -25,7 +25,8 @@ struct primary_loss {
 };
 
 struct primary_loss primary_loss_open(struct space *sp); /* plays the run without faults, to choose the fault times */
-/* Starts a run with the fault. Returns false if the space has no room for the fault, or `at` is past the end. */
+/* Starts a run with the fault. With `spares_workers`, a cut leaves the links to the workers intact. Returns false if
+ * the space has no room for the fault, or `at` is past the end. */
 bool primary_loss_begin(struct primary_loss *t, enum fault_kind kind, const struct replica_set *set, ns at,
                         bool spares_workers);
 /* Whether the latest run has outgrown its trace. Then it has got a longer one, and has to be played again. */

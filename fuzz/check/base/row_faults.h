@@ -57,6 +57,7 @@ typedef uint64_t row_set; /* a bit for each enum row */
 #define SINGLE_ROWS (ROW_BIT(ROW_OWN_FAULTS) - 1) /* with at most one fault */
 _Static_assert(ROWS < 8 * sizeof(row_set), "a row_set has a bit for each row, and one more for ALL_ROWS");
 
+static inline bool row_is_single(enum row row) { return row < ROW_OWN_FAULTS; }     /* it has at most one fault */
 static inline bool row_is_takeover(enum row row) { return row >= ROW_AFTER_CRASH; } /* or another measurement */
 static inline bool row_is_of_clocks(enum row row) { return row == ROW_WORKER_CLOCK || row == ROW_SERVER_CLOCK; }
 static inline bool row_is_real_only(enum row row) { return row >= ROW_FAILOVER && row <= ROW_REBOOT; }

@@ -58,7 +58,7 @@ static enum row row_of_fault(const struct model_plan *p, const struct fault_plan
 
 enum row row_of(const struct space *sp, uint32_t offer)
 {
-    const struct fault_plan *f = &sp->faults[sp->own + offer];
+    const struct fault_plan *f = fault_of_offer(sp, offer);
     bool cuts = fault_hits(f, HITS_LINKS);
     return row_of_fault(&sp->c.model, f, sp->offers[offer].victim, cuts && cuts_primary_off(&sp->c.model, f));
 }

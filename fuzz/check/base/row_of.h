@@ -9,6 +9,14 @@
 
 #include "fuzz/check/base/cell.h"
 
+/* An *offer* is one fault that a search may inject. The first so many offers of a space are faults, and the others are
+ * choices of timing. */
+static inline uint32_t n_fault_offers(const struct space *sp) { return sp->first_order; }
+static inline struct fault_plan *fault_of_offer(const struct space *sp, uint32_t offer)
+{
+    return &sp->faults[sp->own + offer];
+}
+
 enum row row_of(const struct space *sp, uint32_t offer); /* ROW_NONE: it is a choice of timing, and no fault */
 enum row row_of_written(const struct model_plan *p, const struct fault_plan *f); /* of a fault line of the file */
 /* What the file alone says of a row: that it is absent or not tried, or else CELL_UNDECIDED. */

@@ -4,6 +4,8 @@
  */
 #include "fuzz/check/hunt/likely.h"
 
+#include "fuzz/check/base/row_of.h"
+
 #define FIRST_TRY_WORK (SMALL_SEARCH_WORK / 25) /* enough for all fixed lengths of a small design */
 #define BRIEF_FAULTS_WORK (SMALL_SEARCH_WORK / 4)
 #define NEAR_WRITES_WORK (SMALL_SEARCH_WORK / 2)
@@ -40,8 +42,8 @@ struct counterexample search_endless_faults(struct row_search *search, uint64_t 
     const struct space *sp = search->sp;
     uint64_t endless[OFFERS_MAX / 64] = {0};
     struct explored searched;
-    for (uint32_t offer = 0; offer < sp->first_order; offer++)
-        if (fault_size(&sp->faults[sp->own + offer]) == NS_NEVER)
+    for (uint32_t offer = 0; offer < n_fault_offers(sp); offer++)
+        if (fault_size(fault_of_offer(sp, offer)) == NS_NEVER)
             offers_add(endless, offer);
     explore_row(search, (struct explore_options){.wanted = search->harms, .work = work, .offers = endless}, &searched);
     return counterexample_of(&searched);

@@ -133,7 +133,7 @@ struct fault_sampler {
 static struct fault_sampler sampler_new(struct space *sp, enum row row, const uint64_t *only, struct check_cell *cell)
 {
     struct fault_sampler sampler = {.sp = sp, .cell = cell, .calm = player_new(sp, 0), .random_state = row};
-    for (uint32_t offer = 0; offer < sp->first_order; offer++) {
+    for (uint32_t offer = 0; offer < n_fault_offers(sp); offer++) {
         const bool is_allowed = only == NULL || only[offer / 64] >> offer % 64 & 1;
         if (is_allowed && sp->offers[offer].last && row_of(sp, offer) == row)
             sampler.offer[sampler.n_offers++] = (uint16_t)offer;

@@ -8,8 +8,8 @@
 #include "fuzz/check/hunt/example.h"
 #include "fuzz/check/hunt/likely.h"
 
-#define QUICK_WORK 750000
-#define SLOWER_GROWTH 8 /* beyond QUICK_WORK, only this part of the share counts */
+#define QUICK_WORK 750000 /* events, which take a fraction of a second */
+#define SLOWER_GROWTH 8   /* beyond QUICK_WORK, only this part of the share counts */
 
 struct harm_in_range {
     struct counterexample run;
@@ -28,9 +28,10 @@ static struct harm_in_range sweep_range(struct row_search *search, ns least, ns 
                                    .is_proved_harmless = swept.end == EXPLORE_COMPLETE};
     if (!swept.found)
         return result;
-    /* Each round of a poll may have a window of its own, so windows count as work. They count less towards the upper
-     * end of a range, which no bisection can find afterwards. */
-    const uint64_t cost = least > 1 ? window_work(search) / 8 : window_work(search);
+    /* A design that polls often can have a window for each poll. So measuring a window counts as work, or this would
+     * take minutes. It counts an eighth on the way up, because only the lower end is bisected afterwards. */
+    const bool goes_upwards = least > 1;
+    const uint64_t cost = goes_upwards ? window_work(search) / 8 : window_work(search);
     if (search->d->polling == POLLING_OFTEN && search->cell->lengths.all.most > 0)
         search->work_left = work_minus(search->work_left, cost);
     result.window = round_into_window(search, &result.run);
@@ -98,7 +99,7 @@ static struct schedule try_with_an_end(struct row_search *search, struct schedul
     const struct space *sp = search->sp;
     struct schedule ending = finding;
     struct step *step = endless_step(search, &ending);
-    for (uint32_t offer = 0; step != NULL && offer < sp->first_order; offer++) {
+    for (uint32_t offer = 0; step != NULL && offer < n_fault_offers(sp); offer++) {
         if (!is_same_fault_with_an_end(&sp->offers[offer], offer_of(sp, step->fault)) ||
             row_of(sp, offer) != search->row)
             continue;
@@ -114,7 +115,8 @@ static struct schedule try_with_an_end(struct row_search *search, struct schedul
 }
 
 /* When the work runs out, the shortest known length is only where the search stopped. Plain runs of the finding cost
- * little, so bisect its length, to a millisecond. Each length that this gives was seen to do harm. */
+ * little, so bisect its length, in whole milliseconds, until 2ms are left between the two ends. Each length that this
+ * gives was seen to do harm. */
 static void bisect_least(struct row_search *search, struct schedule *shortest)
 {
     struct step *step = sized_step(search->sp, shortest);

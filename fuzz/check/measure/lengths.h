@@ -13,7 +13,9 @@
 
 #include "fuzz/check/base/row_search.h"
 
-/* Fills the cell's `lengths`, and may give it a shorter example. `found` is the schedule that the sweep found. */
+/* Fills the cell's `lengths`: `all` spans the harmful lengths, up to `bound`, and `window` is that of the example. A
+ * range whose `most` is 0 is empty. It may also give the cell a shorter example. `found` is the schedule that the sweep
+ * found. */
 void measure_lengths(struct row_search *search, struct schedule found);
 
 #endif

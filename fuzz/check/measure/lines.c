@@ -124,7 +124,7 @@ static struct strike draw_example(void *context, const struct sim *s, const stru
     (void)at;
     if (x->struck || p->kind == CHOICE_RANGE || !(x->anywhere || somebody_holds(x->search, p)))
         return NO_STRIKE;
-    for (uint32_t k = 0; k < sp->first_order; k++) {
+    for (uint32_t k = 0; k < n_fault_offers(sp); k++) {
         const struct offer *o = &sp->offers[k];
         if (row_of(sp, k) != x->row || !o->last || !space_offers(sp, p, k))
             continue;

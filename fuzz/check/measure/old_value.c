@@ -41,7 +41,7 @@ static struct strike draw_pause(void *context, const struct sim *s, const struct
     (void)at;
     if (x->seen > x->write || p->kind != CHOICE_BEFORE || !is_at_change(sp, x->sim, p->actor) || x->seen++ < x->write)
         return NO_STRIKE;
-    for (uint32_t k = 0; k < sp->first_order; k++) {
+    for (uint32_t k = 0; k < n_fault_offers(sp); k++) {
         const struct offer *o = &sp->offers[k];
         if (o->kind == FAULT_PAUSE && o->last && o->swept && row_of(sp, k) == ROW_WORKER_PAUSES &&
             space_offers(sp, p, k) && sample_concerns(sp, &sp->families[o->family], p))

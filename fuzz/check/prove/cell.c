@@ -363,7 +363,7 @@ static void search_all_timings(struct cell_search *c)
         search_row(c, written, &c->cell);
     else
         search_timing(c, written, &WRITTEN_TIMING);
-    if (SINGLE_ROWS & ROW_BIT(c->row)) {
+    if (row_is_single(c->row)) {
         written = search_longer_faults(c, written);
         search_other_timings(c, written);
     }

@@ -25,7 +25,7 @@ uint64_t first_round_work(const struct design *d)
 
 bool is_searching(const struct design *d, enum row row)
 {
-    return SINGLE_ROWS & ROW_BIT(row) && !is_known(d, row) && d->cell[row].search.next <= TASK_OTHER_TIMINGS;
+    return row_is_single(row) && !is_known(d, row) && d->cell[row].search.next <= TASK_OTHER_TIMINGS;
 }
 
 bool has_used_first_round(const struct design *d, enum row row)
@@ -51,7 +51,7 @@ bool skips_other_timings(const struct design *d)
 static void make_safe_if_swept(struct design *d, enum row row)
 {
     struct check_cell *cell = &d->cell[row];
-    if (SINGLE_ROWS & ROW_BIT(row) && cell->kind == CELL_NO_HARM_SEEN && !cell->search.reached.is_reduced)
+    if (row_is_single(row) && cell->kind == CELL_NO_HARM_SEEN && !cell->search.reached.is_reduced)
         cell_make_safe(cell, &cell->search.record, design_has_harm(d, SINGLE_ROWS));
 }
 

@@ -76,7 +76,7 @@ static bool can_be_longer(const struct space *sp, uint32_t offer, enum row row)
 static void try_faults_at(struct probing *probe, enum row row, const struct choice_point *point)
 {
     const struct space *sp = probe->sp;
-    for (uint32_t k = 0; k < sp->first_order && probe->player->steps_played < PROBE_WORK; k++) {
+    for (uint32_t k = 0; k < n_fault_offers(sp) && probe->player->steps_played < PROBE_WORK; k++) {
         if (!can_be_longer(sp, k, row) || !space_offers(sp, point, k))
             continue;
         const struct step fault = {point == NULL ? 0 : point->address, sp->own + k, point == NULL ? STEP_DATED : 0, 0};

@@ -17,7 +17,7 @@ static bool has_length(const struct offer *offer)
 static bool silences_a_client(const struct space *sp, uint32_t offer)
 {
     const struct model_plan *p = &sp->c.model;
-    const struct fault_plan *fault = &sp->faults[sp->own + offer];
+    const struct fault_plan *fault = fault_of_offer(sp, offer);
     for (uint32_t i = 0; i < p->n_clients && fault_suspends(fault); i++)
         if (p->sim->processes[process_of_client(p, i)].machine == sp->offers[offer].machine)
             return true;
@@ -53,7 +53,7 @@ struct keepalive_bounds keepalive_bounds(const struct space *written, enum row r
     if (awaited >= flow->far_keepalive)
         return usual;
     struct keepalive_bounds bounds = {.near = longer(SHORT_FAULTS, round_up(awaited + 3 * flow->near_longest))};
-    for (uint32_t offer = 0; offer < written->first_order; offer++) {
+    for (uint32_t offer = 0; offer < n_fault_offers(written); offer++) {
         if (row_of(written, offer) != row)
             continue;
         if (may_line_asks_for_more(&written->offers[offer], bounds.near))
@@ -88,9 +88,9 @@ static void shorten(ns *length, ns most)
 void keepalive_shorten_faults(struct keepalive_bounds bounds, struct space *sp, struct check_cell *cell)
 {
     ASSERT(bounds.near > 0);
-    for (uint32_t i = 0; i < sp->first_order; i++) {
+    for (uint32_t i = 0; i < n_fault_offers(sp); i++) {
         struct offer *offer = &sp->offers[i];
-        struct fault_plan *fault = &sp->faults[sp->own + i];
+        struct fault_plan *fault = fault_of_offer(sp, i);
         const ns longest = fault->holding ? bounds.near : bounds.keepalive + bounds.near;
         if (!has_length(offer))
             continue;

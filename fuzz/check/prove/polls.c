@@ -27,18 +27,21 @@ static bool calm_run_repeats(const struct space *sp)
     return repeats;
 }
 
-/* A sweep of how slow a server is plays the whole slowness for each amount. Its length has a sweep of its own. */
+/* `slow db by D for T` has two sweeps. That of D plays all of T for each D, so T is shortened there. The sweep of T
+ * stays as it is. */
 static void shorten_slowness(struct row_search *search)
 {
     struct space *sp = search->sp;
     struct skipped_rounds *skipped = &search->cell->search.reached.rounds;
+    /* `patience` is the longest that a program keeps retrying. */
     const ns enough = time_sum(TIMERS_OF_SLOWNESS * sp->c.model.flow->longest, sp->c.model.flow->patience);
-    for (uint32_t offer = 0; offer < sp->first_order; offer++) {
-        struct fault_plan *fault = &sp->faults[sp->own + offer];
+    for (uint32_t offer = 0; offer < n_fault_offers(sp); offer++) {
+        struct fault_plan *fault = fault_of_offer(sp, offer);
         const bool sweeps_amount = fault->kind == FAULT_SLOW && fault->sized == SIZE_AMOUNT;
         const bool is_too_long = fault->duration > enough && fault->duration != NS_NEVER;
         if (!sweeps_amount || !is_too_long || row_of(sp, offer) != search->row)
             continue;
+        /* From these two sums, approximation.c estimates the work that was saved. */
         skipped->tried_ms += (uint64_t)(enough / NS_PER_MS);
         skipped->all_ms += (uint64_t)(fault->duration / NS_PER_MS) + 1;
         fault->duration = enough;
@@ -124,8 +127,9 @@ static ns time_of_fault(struct row_search *search, bool skips_rounds, const stru
     return at;
 }
 
-/* The address of a decision point counts the steps before it, so after skipped polls it names an earlier round as
- * written. So this moves fault i to each point near the time `at`. */
+/* A fault such as "before the 3rd poll of w1" names its moment by a count. With skipped polls, the 3rd poll may come at
+ * 10s, and as written at 300ms. So this tries the fault at each step of the run as written that is near the time
+ * `at`. */
 static struct counterexample replay_near(struct row_search *search, struct schedule schedule, uint32_t i, ns at)
 {
     const struct space *sp = search->sp;
@@ -176,12 +180,16 @@ struct confirmed skipping_end(struct row_search *search, bool skips_rounds, stru
     if (!search->d->skips_polls || !swept.found)
         return result;
     const rule_set rule = culprit_bit(swept.culprit);
+    const bool changes_verdict = (rule & (search->harms | WHOLE_WORK_WANTED)) != 0; /* harm, or half-done work */
     struct counterexample run = replay_as_written(search, skips_rounds, &swept.schedule, search->harms | rule);
-    result.lacks_replay = !run.found && rule & (search->harms | WHOLE_WORK_WANTED);
-    if (result.lacks_replay)
+    if (!run.found && changes_verdict) {
+        /* `rest` is how the sweep ended apart from its finding. This value says that it did not finish. */
         result.swept.rest = EXPLORE_STEPS;
-    else if (!run.found) /* two holders that did no harm. As written, the same fault may give a mere overlap */
+        result.lacks_replay = true;
+    } else if (!run.found) {
+        /* It found a split-brain that hurt no data. As written, the same fault may give a mere overlap. */
         run = replay_as_written(search, skips_rounds, &swept.schedule, search->lesser);
+    }
     result.swept.found = run.found;
     result.swept.schedule = run.schedule;
     result.swept.culprit = run.culprit;

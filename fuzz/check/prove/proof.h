@@ -5,6 +5,7 @@
  * All searches leave a harmless cell as CELL_NO_HARM_SEEN. Each sweep over all faults of a row also leaves a *record*:
  * how it ended, and how many of its runs had no verdict. When the table is done with a cell, cell_make_safe() checks
  * the record of all its sweeps. A search that went wrong then stops the program, and does not give a false SAFE.
+ * Assertions are on in every build.
  *
  * A safe cell is a proof for these runs: one fault of its row, of any length up to the cell's bound, at any moment,
  * with the file's timing and the other timings of timing.h. What a search has left out beyond that is noted in the
@@ -16,7 +17,8 @@
 #include "fuzz/check/base/cell.h"
 #include "fuzz/exhaust/explore.h"
 
-/* The record of one sweep over all faults of a row. */
+/* The record (base/cell.h) of one sweep over all faults of a row. Its `has_all_timings` stays false: progress.c sets
+ * that in the last report of a cell. */
 struct search_record record_of_sweep(const struct explored *swept, bool has_harm);
 void record_join(struct search_record *all, const struct search_record *more); /* adds `more` to `all` */
 

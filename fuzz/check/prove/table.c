@@ -72,7 +72,7 @@ static void borrow_cell(struct design *d, enum row row, const struct check_cell 
 /* The job of an earlier column, as long as its search goes the way that this column's would. Else the column's own. */
 static struct job *job_for(struct table *t, struct column *c, enum row row)
 {
-    if (!(SINGLE_ROWS & ROW_BIT(row)) || c->own[row].has_cell)
+    if (!row_is_single(row) || c->own[row].has_cell)
         return &c->own[row];
     for (struct column *other = t->column; other < c; other++)
         if (other->own[row].has_cell && would_find_the_same(c->d, other->d, &other->own[row].cell))
@@ -84,7 +84,7 @@ static struct job *job_for(struct table *t, struct column *c, enum row row)
 
 static bool has_turn(const struct table *t, const struct column *c, enum row row)
 {
-    for (const struct column *other = t->column; other < c && SINGLE_ROWS & ROW_BIT(row); other++)
+    for (const struct column *other = t->column; other < c && row_is_single(row); other++)
         if (other->due & ROW_BIT(row) && are_kin(other->d, c->d))
             return false;
     return c->due & ROW_BIT(row);
@@ -118,7 +118,7 @@ static bool advance(struct table *t, struct column *c, enum row row)
     }
     if (t->jobs.n == c->d->o->workers)
         return false;
-    const bool is_new_job = job == &c->own[row] && !job->has_cell && SINGLE_ROWS & ROW_BIT(row);
+    const bool is_new_job = job == &c->own[row] && !job->has_cell && row_is_single(row);
     if (is_new_job) {
         /* The other timings can wait in the first round: if that finds harm, no other row is searched. */
         const bool has_made_a_space = set_up_more(c->d, t->round > ROUND_LIKELY);
@@ -189,7 +189,7 @@ static bool is_skipped(const struct design *d, enum row row)
 {
     if (row == ROW_SEVERAL) /* it may have been sampled already */
         return design_has_harm(d, SINGLE_ROWS) && cell_was_tried(d->cell[row].kind);
-    const bool is_open = SINGLE_ROWS & ROW_BIT(row) && !is_known(d, row) && d->cell[row].kind != CELL_HARM;
+    const bool is_open = row_is_single(row) && !is_known(d, row) && d->cell[row].kind != CELL_HARM;
     return is_open && d->cell[ROW_NONE].kind == CELL_HARM;
 }
 
@@ -283,7 +283,7 @@ static void plan_round(struct table *t, struct column *c)
     c->allowed.details = !sweeps_go_on;
 
     for (uint32_t row = 0; row < ROWS; row++) {
-        const bool has_allowance = !(SINGLE_ROWS & ROW_BIT(row)) || allows_more(c->allowed, &d->cell[row]);
+        const bool has_allowance = !row_is_single(row) || allows_more(c->allowed, &d->cell[row]);
         if (!is_known(d, row) && has_allowance && may_begin(t, d, row, sweeps_go_on))
             c->due |= ROW_BIT(row);
     }

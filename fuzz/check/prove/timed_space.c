@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/check/base/row_of.h"
 #include "fuzz/check/prove/keepalive.h"
 #include "fuzz/check/prove/reached.h"
 #include "fuzz/schedules/menu.h"
@@ -57,16 +58,19 @@ static enum space_problem open_space(struct timed_space *t, const struct design 
     return space_new_until(file.scenario, d->case_index, signs, times, &diags, &t->sp);
 }
 
-/* Finds the rules that break if all rivals of a late worker start equally late. Such harm is due to the order of the
- * workers (order.h), so this timing leaves those rules to that assumption. False: no memory. */
+/* Some harm has nothing to do with rivals: a report that starts before its import is wrong, however the two are locked.
+ * So this plays a *control* run, in which all rivals of a late worker start equally late. A rule that breaks there is
+ * due to the order of the workers (fuzz/schedules/order.h). This timing does not judge it, and the answer names the
+ * order as an assumption. False: no memory. */
 static bool find_harm_by_order(struct timed_space *t, const struct space *written, const struct timing *timing)
 {
     struct space control;
     struct schedule starts = {.n = 0};
     space_copy(&control, t->sp, true);
     space_reorder(&control, NULL, written->c.sim.begins, control.c.model.clients);
-    space_allow(&control, &(struct leeway){t->lines.leeway.tied_end, t->lines.leeway.tied_rules,
-                                           t->lines.leeway.tied_lines, .late_starts = 0});
+    struct leeway without_late_starts = t->lines.leeway;
+    without_late_starts.late_starts = 0;
+    space_allow(&control, &without_late_starts);
     for (uint32_t i = 0; i < timing->n; i++)
         starts_put_control(&control, timing->start[i].process,
                            timing->start[i].at - written_start(&written->c.sim, timing->start[i].process), &starts);
@@ -103,8 +107,9 @@ static bool find_leeway(struct timed_space *t, const struct space *written, cons
 /* Whether a fault could strike at this step, or make a difference to it. */
 static bool is_exposed(const struct instr *step)
 {
-    const bool is_of_file = step_has_line(step) && step->line < LINES_MAX && (step->origin == 0 || step->step_end != 0);
-    return is_of_file && !step_is(step, IS_SILENT) && op_of(step)->flow != FLOW_END;
+    const bool is_thread_of_protocol = step->origin != 0 && step->step_end == 0; /* such as its renewals */
+    const bool has_line = step_has_line(step) && step->line < LINES_MAX && !is_thread_of_protocol;
+    return has_line && !step_is(step, IS_SILENT) && op_of(step)->flow != FLOW_END;
 }
 
 struct new_step last_new_step(const struct space *written, ns until)
@@ -149,14 +154,15 @@ ns last_fault_start(const struct space *written)
     return time_sum(last.at, NS_PER_S + 2 * written->c.sim.link_default.delay_max);
 }
 
-/* The faults that stored searches know take a protocol's limit for a lease, so some last a third of it or more. No run
- * would have time to recover from those. */
+/* A protocol may have a limit far beyond its other timers, such as the 12h of SQS. The faults with fixed lengths are
+ * fractions and multiples of every timer, also of that one, and saved searches need them to stay so. But no run has
+ * time to recover from a pause of 4h. So each length from a quarter of that limit on becomes the usual longest one. */
 static void leave_out_far_limit(struct space *sp)
 {
     const ns far = sp->c.model.flow->far_limit / 4;
     const ns longest = sp->longest > space_longest_fault(sp) ? sp->longest : space_longest_fault(sp);
-    for (uint32_t offer = 0; far > 0 && offer < sp->first_order; offer++) {
-        struct fault_plan *fault = &sp->faults[sp->own + offer];
+    for (uint32_t offer = 0; far > 0 && offer < n_fault_offers(sp); offer++) {
+        struct fault_plan *fault = fault_of_offer(sp, offer);
         ns *const lengths[] = {&sp->offers[offer].most, &fault->duration, &fault->amount};
         if (fault_table[fault->kind].symptom == SYMPTOM_CLOCK)
             continue;
@@ -179,7 +185,7 @@ static bool may_key_rows_by_time(const struct model_plan *p)
 static enum space_problem add_rows(struct timed_space *t, const struct design *d, rule_set signs,
                                    struct fault_times times)
 {
-    static const uint32_t limits[] = {42, 32, 24};
+    static const uint32_t limits[] = {42, 32, 24}; /* rows share a fixed room with locks and jobs, so fewer may fit */
     const struct check_cell before = t->lines;
     const uint32_t until = before.n_lines - 1;
     space_free(t->sp);
@@ -216,8 +222,8 @@ static void add_timing_lines(struct check_cell *lines, const struct compiled *c,
                       timing->start[i].at, "");
 }
 
-/* For a file whose own end would cut runs short. A run that fills a table may hit its limits before the end that it
- * needs, so shorter ends are tried then. */
+/* For a file whose own end would cut runs short. The run without faults may fill a table before the end that it needs,
+ * and shorter ends are tried then. A run that ends before its rules are decided leaves its cell undecided. */
 static enum space_problem open_with_later_end(struct timed_space *t, const struct design *d,
                                               const struct space *written, rule_set signs, struct fault_times times,
                                               ns delay, struct run_length length)
@@ -261,7 +267,7 @@ static enum space_problem open_with(struct timed_space *t, const struct design *
     leave_out_far_limit(t->sp);
     if (needs_later_end) {
         t->sp->recovers_from = length.longest_fault;
-        t->sp->settling = SETTLES_FINDINGS;
+        t->sp->settling = SETTLES_FINDINGS; /* a run with a finding is played on, to see whether it repairs that */
     }
     const bool had_memory = find_leeway(t, written, timing);
     return had_memory ? SPACE_OK : SPACE_NO_MEMORY;

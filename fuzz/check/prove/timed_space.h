@@ -11,8 +11,14 @@
  * `last_start` is the file's own end, or later if some step has not run by then. Further rounds of a loop need no
  * faults of their own.
  *
- * All changes are `start`, `net` and `until` lines that are added to the file, so `--only` can replay them.
- * A parameter `written` is the space with the file's own timing and end.
+ * All changes are `start`, `net`, `until` and `limit rows` lines that are added to the file, so `--only` can replay
+ * them. Words:
+ *
+ *     written    the space with the file's own timing and end
+ *     leeway     what the judge allows for, because a search has moved the end or the starts. For example, a line that
+ *                is true only at the file's own end is *tied* to it, and is still judged there
+ *     flow       the times that follow from the programs (model/plan/flow.h), such as the time to recover from a fault
+ *     signs      rules that a run watches only if it is asked to
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_TIMED_SPACE_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_TIMED_SPACE_H
@@ -26,7 +32,7 @@ struct timed_space {
     struct check_cell lines;   /* an empty cell with the lines of this timing, its `unjudged` and its `leeway` */
 };
 
-/* Makes t->sp. Call timed_close() also after a failure. */
+/* Makes t->sp. If that is `written`, some of its faults may be shortened. Call timed_close() also after a failure. */
 enum space_problem timed_open(struct timed_space *t, const struct design *d, struct space *written,
                               const struct timing *timing);
 /* Like timed_open(), for one row. It may shorten the faults (keepalive.h), also those of `written`. */
@@ -38,7 +44,7 @@ enum space_problem timed_open_for_starts(struct timed_space *t, const struct des
 void timed_close(struct timed_space *t, const struct space *written);
 
 /* In the run without faults, the last line that first runs between the file's end and `until`. Line 0: there is none.
- * If memory runs out, the step is later than any fault. */
+ * If memory runs out, the step is later than any fault, so that the design is undecided (GAP_AFTER_UNTIL). */
 struct new_step {
     uint32_t line;
     ns at;

@@ -11,6 +11,8 @@
  *  c. A copy of the run is played on. A suspect that makes progress is cleared, and the graph is reduced again.
  *  d. At the end, it is reduced with the locks that each suspect really asked for. Any that remain are deadlocked.
  *
+ * Call deadlock_prepare() once, deadlock_is_suspected() for steps a and b, and deadlock_probe() for the others.
+ *
  * What must stay true:
  *  1. A thread that was cleared never becomes a suspect again in the same probe.
  *  2. After a reduction, each suspect waits for another one. So if any is left, there is a cycle.
@@ -97,6 +99,7 @@ static uint32_t reduce_graph(struct result_judge *j, enum edges edges)
 
 bool deadlock_is_suspected(struct result_judge *j, struct sim *sim)
 {
+    /* While a fault lasts or is still to end, workers may be waiting for that, and not for each other. */
     const bool but_lost_replicas = true;
     if (j->suspects == NULL || sim_outstanding_among(sim, j->judged) || faults_last(j, sim, but_lost_replicas))
         return false;
@@ -126,7 +129,7 @@ static bool has_made_progress(const struct result_judge *j, const struct suspect
     /* A round of a `repeat every` without a `break` is a thread's regular work, even if it only tries for a lock. */
     if (step_is_periodic(step))
         return true;
-    /* A write counts only if it is a change. */
+    /* Any step that a worker takes as the holder of a lock is progress. But a write counts only if it is a change. */
     return j->subjects.roles[pc] & STEP_CHANGES || (step_is(step, ACTS_AS_HOLDER) && !step_is(step, WRITES_DATA));
 }
 

@@ -16,6 +16,8 @@
 
 #include "model/program/graph.h"
 #include "model/tables/statement.h"
+#include "scenarios/src/oracle/after_failure_part.h"
+#include "scenarios/src/oracle/roles_part.h"
 #include "scenarios/src/oracle/verdict_part.h"
 #include "scenarios/src/runner/flow.h"
 

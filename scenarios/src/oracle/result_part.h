@@ -45,7 +45,8 @@
  *     subjects.c       numbers the subjects, and finds those that a step writes
  *     taint.c          leaves out times, tokens and leases
  *     batch_effects.c  compares only the total of a side effect that belongs to no single job
- *     roles.c          control-flow analysis: changes, rounds and failure handlers
+ *     after_failure.c  leaves out what only failure handlers write
+ *     roles.c          finds the changes and the rounds of each program
  *     observe.c        plays the oracle's own runs event by event
  *     play_on.c        continues a run that ended too soon, or during an outage
  *     probe.c          finds data that never settles, and work that a restart repeats
@@ -75,7 +76,7 @@
 #include "scenarios/src/runner/run.h"
 #include "sim/base/arena.h"
 
-/* --- subjects.c, taint.c, roles.c, batch_effects.c --- */
+/* --- subjects.c, taint.c, batch_effects.c --- */
 
 /* result.h explains the traits that are fields of `struct subject`. */
 enum subject_trait {
@@ -127,17 +128,6 @@ uint32_t step_target(const struct subjects *x, const struct instr *k, uint32_t *
 
 /* Leaves out what holds times, tokens and `unique` values, and finds the keys that vary. */
 void leave_out_varying(struct arena *arena, struct subjects *x);
-void find_after_failure(struct arena *arena, struct subjects *x);
-void find_roles(struct subjects *x); /* call it again whenever more subjects were left out */
-/* For an `if` of the user's with a branch that skips all the writes left in its round: STEP_GIVES_UP_IF_TRUE or _FALSE.
- * 0: it is no such step. */
-uint16_t skipping_branch(const struct subjects *x, uint32_t pc);
-/* Leaves out what only failure handlers write. ran[pc] says whether some run without faults reaches that step. */
-void leave_out_after_failure(struct arena *arena, struct subjects *x, const uint8_t *ran);
-/* Returns a flag for each instruction: it is a side effect behind a lease check, in a branch that no run without faults
- * takes. A lease check is an `if` on a clock, below a step that gets a lock or job. `ran` is as above; if it is NULL,
- * every branch counts. */
-const uint8_t *find_late_effects(struct arena *arena, const struct subjects *x, const uint8_t *ran);
 bool find_effects_of_batches(struct result_judge *j); /* gives them TRAIT_KEYS_VARY; false: there are none */
 
 /* --- stated.c, peers.c --- */

@@ -21,6 +21,8 @@
 #include "model/program/graph.h"
 #include "model/tables/row_data.h"
 #include "model/tables/statement.h"
+#include "scenarios/src/oracle/after_failure_part.h"
+#include "scenarios/src/oracle/roles_part.h"
 #include "scenarios/src/oracle/subjects_part.h"
 
 uint32_t subject_of_effect(const struct subjects *subjects, name_id name)

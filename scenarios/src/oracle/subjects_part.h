@@ -1,6 +1,16 @@
 /* SPDX-License-Identifier: MIT
  *
  * subjects_part.h - the kinds of subjects, and the subjects that a step writes. subjects.c explains their numbers.
+ *
+ * A *subject* is a key, column, table, queue or side effect that results compare, unless it is *left out* (enum
+ * left_out in scenarios/src/runner/result.h). Arrays of struct subjects that are "by instruction" are indexed by `pc`.
+ * Of an instruction:
+ *
+ *     of_user      the user wrote it, or a queue step of the user's that expands to it
+ *     origin       not 0 if it comes from a protocol
+ *     step_end     not 0 if it is part of such an expanded step, which ends there
+ *     keeps_for    of its thread: not NONE16 if that thread only renews another's lease
+ *     ran[pc]      not 0 if some run without faults reaches it. For an `if`, RAN_TRUE and RAN_FALSE say which way
  */
 #ifndef FENCEPOST_SCENARIOS_SUBJECTS_PART_H
 #define FENCEPOST_SCENARIOS_SUBJECTS_PART_H
@@ -46,6 +56,12 @@ static inline bool next_written(const struct subjects *all, const struct instr *
 {
     written->subject = step_target(all, step, &written->cursor, &written->expr);
     return written->subject != NONE32;
+}
+
+/* `insert ... or update` is two instructions: this update, and then the insert. */
+static inline bool is_update_of_upsert(const struct model_plan *plan, const struct instr *step)
+{
+    return step->op == OP_UPDATE && plan->statements[step->statement].upsert;
 }
 
 /* The client's expression that an EX_CAPTURE of this statement stands for. */

@@ -20,7 +20,7 @@
 /* The bits of a set of runs. */
 #define RUN_ALONE(worker) (1U << (worker))
 #define RUN_SERIAL (1U << RESULT_WORKERS_MAX) /* all workers, in each order */
-#define RUN_CALM (2U << RESULT_WORKERS_MAX)
+#define RUN_CALM (2U << RESULT_WORKERS_MAX)   /* all workers at once, as written, without faults */
 #define RUN_MIDWAY (4U << RESULT_WORKERS_MAX) /* any moment of a worker alone; only for what an `always` line reads */
 
 #define ANY_CHANGE 0 /* as a `detail` */

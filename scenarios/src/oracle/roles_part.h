@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * roles_part.h - the *roles* of each step (model/plan/step_role.h), which show whether a worker stopped half way.
+ *
+ * A *change* is a step that writes a compared subject, or has a side effect. A *round* is one pass of a loop. The main
+ * roles say whether a change can still follow a step in this round, or at all:
+ *
+ *     write db/a 1     a change
+ *     work 1s          a change follows in this round, so a worker that stops here has left its work half done
+ *     write db/b 1     a change
+ *
+ * subjects_part.h defines the other words.
+ */
+#ifndef FENCEPOST_SCENARIOS_ROLES_PART_H
+#define FENCEPOST_SCENARIOS_ROLES_PART_H
+
+#include "scenarios/src/oracle/subjects_part.h"
+
+void find_roles(struct subjects *subjects); /* fills subjects->roles. Call it again whenever more was left out */
+/* For an `if` of the user's with a branch that skips all the writes left in its round: STEP_GIVES_UP_IF_TRUE or _FALSE.
+ * 0: it is no such step. */
+uint16_t skipping_branch(const struct subjects *subjects, uint32_t pc);
+
+#endif
