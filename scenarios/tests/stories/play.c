@@ -194,7 +194,8 @@ static const struct verdict {
     const char *word, *begins;
     int status;
 } verdicts[] = {{"safe", "SAFE:", 0},           {"safe", "SAFE, if ", 0},     {"safe-if", "SAFE, if ", 0},
-                {"half-done", "HALF DONE:", 0}, {"not-safe", "NOT SAFE:", 1}, {"undecided", "UNDECIDED:", 4}};
+                {"half-done", "HALF DONE:", 0}, {"not-safe", "NOT SAFE:", 1}, {"undecided", "UNDECIDED:", 4},
+                {"no-harm", "NO HARM FOUND", 0}};
 
 /* This note is wrong for most designs, so a verdict comes with it only if the story quotes it. */
 static void refuse_rare_notes(struct player *p)
@@ -220,7 +221,7 @@ static bool has_outcome(struct player *p, int status, char *wanted)
             }
         }
         if (!is_known)
-            fail(p, "expected a status, or safe, safe-if, half-done, not-safe or undecided; found ", *word);
+            fail(p, "expected a status, or safe, safe-if, no-harm, half-done, not-safe or undecided; found ", *word);
     }
     return has;
 }
