@@ -86,7 +86,7 @@ struct explorer {
         size_t size;
         /* With a reduction: the two situations around the next event, and whether it is the first between them. */
         uint64_t transition;
-        bool is_first;
+        bool is_first, is_first_in_any_timing;
     } * copy;
     uint32_t n_copies, copies_max;
 };

@@ -8,7 +8,8 @@
  * and no times. Three things are left out:
  *
  *  1. Starts. A fault begins only at the first and the last event that leads from one situation to another. A cut
- *     begins only while a message travels on its links, unless there are replicas.
+ *     begins only while a message travels on its links, unless there are replicas. A search that is long even so
+ *     becomes *strict*: it takes only the first such event, and none that it has tried with other start times.
  *  2. Lengths. Where a sweep splits its range, it plays both parts only if their two situations are a new pair. If a
  *     fault can last much longer than LONG_FAULT, it does so only the first time that it strikes in a situation.
  *  3. Tails. A long time after the fault, one length stands for all that are left. Its run ends when it reaches a state
@@ -45,6 +46,7 @@ enum { REDUCTION_KEYS = 1 << 19, TAIL_STATES_MAX = 4096 };
 /* What the searches of one kind of fault share. It starts as zeros. */
 struct reduction {
     bool is_on;          /* it may be switched on in the middle of a search */
+    bool is_strict;      /* so may this */
     uint64_t saved_work; /* the estimate of what was left out */
     uint64_t scopes;     /* see reduction_new_scope() */
     /* The rest but `known` is about the tail under way. */

@@ -16,6 +16,7 @@ enum share {
     SHARE_FIX = 8,       /* the table of a fix */
     SHARE_STARTS = 8,    /* the start times of all workers, without faults */
     SHARE_UNSAFE = 16,   /* a design, once it is known to be unsafe */
+    SHARE_LENIENT = 32,  /* the reduced search of one row, before it becomes strict (fuzz/exhaust/reduction.h) */
     SHARE_SAMPLES = 32,  /* the samples of one row */
     SHARE_BUGS = 32,     /* the search of an unsafe design for the bugs that it should fix */
     SHARE_TIES = 32,     /* the other orders of the ties of one row */

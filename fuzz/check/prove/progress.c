@@ -63,8 +63,12 @@ bool cell_waits_for(struct cell_search *c, enum task task, uint64_t more_work, c
         const struct check_cell so_far = provisional_cell(c, task, more_work, *found);
         c->ended = !c->report(c, &so_far);
     }
-    if (c->allowed.reduces && c->reduction != NULL)
+    if (c->allowed.reduces && c->reduction != NULL) {
+        if (!c->reduction->is_on)
+            c->work_before_reduction = c->work + more_work;
         c->reduction->is_on = c->cell.search.reached.is_reduced = true;
+        c->reduction->is_strict |= c->work + more_work > c->work_before_reduction + c->d->o->work / SHARE_LENIENT;
+    }
     return !c->ended;
 }
 

@@ -43,7 +43,8 @@ struct cell_search {
     uint64_t work_for_ties;      /* the work that is left for other orders of ties */
     struct set_up *set_up;       /* from which its space with the written timing came; NULL: it has made that itself */
     struct reduction *reduction; /* owned; NULL: all its sweeps are exact */
-    struct check_cell cell;      /* the worst of the timings that are done */
+    uint64_t work_before_reduction;
+    struct check_cell cell; /* the worst of the timings that are done */
 };
 
 /* Keeps the worse of two cells in *cell, with the coverage, the records and the run counts of both. */

@@ -3,7 +3,7 @@
 #
 # ordinary_test.sh: correct designs with loops, in their natural size, get an answer, and their twins are not safe. A
 # twin has the name of its design and a letter. All labels are model-labelled.
-# Nightly: the proofs take minutes.
+# Nightly: the proofs take minutes, and the Kafka consumer a quarter of an hour of CPU time.
 . sim/tests/outside.sh
 loops=$tree/reports/tests/check/loops
 
@@ -14,15 +14,11 @@ passes() { # NAME ANSWER
 passes etcd-batch 'SAFE: '
 passes sql-lease-leader 'SAFE: '
 passes quorum-scheduler 'SAFE, if it does not matter in which round'
-for name in advisory-cron lease-counter shard-leases skip-locked-reaper sqs-extend; do
+for name in advisory-cron kafka-consumer lease-counter shard-leases skip-locked-reaper sqs-extend; do
     passes "$name" 'NO HARM FOUND'
 done
 check "a cron job without a requirement about its reports is not judged" 4 check "$loops/cron-run-table.fence"
 says 'grows for ever'
-# With the whole budget it is undecided too, but only after six minutes.
-check "polls under a timer of minutes are too long even for a reduced search" 4 \
-    check "$loops/kafka-consumer.fence" --work 5%
-says 'too many runs'
 
 for twin in "$loops"/*-[abc].fence; do
     check "$(basename "$twin" .fence) is not safe" 1 check "$twin" --work 20%
