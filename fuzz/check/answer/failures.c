@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * failures.c - names the failures of a design (fuzz/explain/classic.h), and chooses the one that is shown first.
+ * failures.c - diagnoses the failing examples of a design, and orders them: see failures.h.
  *
  * Each failing cell and requirement gets a diagnosis of its example, and the best example of each name is kept. The
  * failures are ordered by enum concern, and then by enum failure_class. For example, a pause breaks every lock whose

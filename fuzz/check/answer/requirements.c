@@ -1,7 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * requirements.c - lists the requirements of a design (base/requirement.h), and maps the violations of a run
- * to them.
+ * requirements.c - finds the rules that apply to a design, and those that a replay breaks: see requirements.h.
  *
  * The list has the file's own rules, and the built-in rules that apply. For example, no-lost-job is listed only if some
  * program claims jobs. An unlisted rule is judged all the same, and joins the list if it breaks.

@@ -52,6 +52,8 @@ struct cell_run design_compile(const struct design *d, const struct check_cell *
 struct cell_run design_replay(const struct design *d, const struct check_cell *cell)
 {
     struct cell_run x = design_compile(d, cell);
+    if (x.c == NULL)
+        return x;
     x.r = REPLAY(
         CASE_COMPILED(x.c),
         .rules = {.is_changed = true, .signs = RULES_OF_RESULTS, .leeway = cell->own_faults ? NULL : &cell->leeway});

@@ -51,8 +51,12 @@ bool skips_other_timings(const struct design *d)
 static void make_safe_if_swept(struct design *d, enum row row)
 {
     struct check_cell *cell = &d->cell[row];
-    if (row_is_single(row) && cell->kind == CELL_NO_HARM_SEEN && !cell->search.reached.is_reduced)
+    if (!row_is_single(row) || cell->search.reached.is_reduced)
+        return;
+    if (cell->kind == CELL_NO_HARM_SEEN)
         cell_make_safe(cell, &cell->search.record, design_has_harm(d, SINGLE_ROWS));
+    else if (cell_is_lesser(cell->kind))
+        record_assert_complete(&cell->search.record);
 }
 
 void row_finish(struct design *d, enum row row)

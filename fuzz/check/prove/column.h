@@ -2,8 +2,8 @@
  *
  * column.h - one design while its table is computed: its jobs, its budget, and how each of its cells becomes final.
  *
- * table.c and second_search.c share this. A row is *known* once its cell is final, and only row_finish() and
- * row_settle() mark it so. A cell that the table stops early is undecided, unless the design is unsafe anyway.
+ * table.c and second_search.c share this. A row is *known* once its cell is final. A cell that the table stops early is
+ * undecided, unless the design is unsafe anyway.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_COLUMN_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_COLUMN_H

@@ -20,14 +20,19 @@ void record_join(struct search_record *all, const struct search_record *more)
     all->has_harm |= more->has_harm;
 }
 
-void cell_make_safe(struct check_cell *cell, const struct search_record *record, bool is_design_unsafe)
+void record_assert_complete(const struct search_record *record)
 {
-    ASSERT(cell->kind == CELL_NO_HARM_SEEN);
-    ASSERT(!cell->search.reached.is_reduced);
     ASSERT(record->sweeps > 0);
     ASSERT(record->unfinished == 0);
     ASSERT(record->unjudged_runs == 0);
     ASSERT(!record->has_harm);
+}
+
+void cell_make_safe(struct check_cell *cell, const struct search_record *record, bool is_design_unsafe)
+{
+    ASSERT(cell->kind == CELL_NO_HARM_SEEN);
+    ASSERT(!cell->search.reached.is_reduced);
+    record_assert_complete(record);
     ASSERT(record->has_all_timings || is_design_unsafe);
     cell->kind = CELL_SAFE;
 }

@@ -9,7 +9,7 @@
  *
  * A safe cell is a proof for these runs: one fault of its row, of any length up to the cell's bound, at any moment,
  * with the file's timing and the other timings of timing.h. What a search has left out beyond that is noted in the
- * cell's `search.reached`, and turns SAFE into "SAFE, if" (answer/doubts.h).
+ * cell's `search.reached`, and the answer names it (answer/caveats.h).
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_PROOF_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_PROOF_H
@@ -22,6 +22,8 @@
 struct search_record record_of_sweep(const struct explored *swept, bool has_harm);
 void record_join(struct search_record *all, const struct search_record *more); /* adds `more` to `all` */
 
+/* A cell with two holders keeps its kind, but its design can be SAFE too. So it needs the same sweeps. */
+void record_assert_complete(const struct search_record *record);
 /* Makes a cell with CELL_NO_HARM_SEEN safe, and asserts that the record proves it. A design that is unsafe anyway needs
  * only the file's timing, and the answer says so. */
 void cell_make_safe(struct check_cell *cell, const struct search_record *record, bool is_design_unsafe);

@@ -331,7 +331,7 @@ static void sample_opaque_design(struct row_sweep *sweep)
         take_finding(&sweep->search, &harm);
 }
 
-/* Ties that this cannot cover leave the cell harmless. They are noted in it, and become a condition of "SAFE, if". */
+/* Ties that this cannot cover leave the cell harmless. They are noted in it, and the answer names them. */
 static void search_other_ties(struct row_sweep *sweep)
 {
     struct row_search *search = &sweep->search;
