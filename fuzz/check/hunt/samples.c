@@ -145,6 +145,7 @@ static struct fault_sampler sampler_new(struct space *sp, enum row row, const ui
 
 static uint64_t draw_below(struct fault_sampler *sampler, uint64_t n)
 {
+    ASSERT(n > 0);
     sampler->random_state = hash_step(sampler->random_state, n);
     return hash_mix(sampler->random_state) % n;
 }
@@ -248,7 +249,11 @@ static struct counterexample sample_with(struct row_search *search,
     return harm;
 }
 
-struct counterexample sample_faults(struct row_search *search) { return sample_with(search, play_faults); }
+struct counterexample sample_faults(struct row_search *search)
+{
+    ASSERT(search->row != ROW_NONE);
+    return sample_with(search, play_faults);
+}
 
 struct counterexample sample_ties(struct row_search *search) { return sample_with(search, play_ties); }
 
