@@ -11,8 +11,8 @@
  */
 #include "fuzz/check/answer/unjudged.h"
 
+#include "fuzz/check/base/row_search.h"
 #include "fuzz/check/prove/timed_space.h"
-#include "fuzz/exhaust/explore.h"
 
 struct mutant {
     struct omission omission; /* first, so that the plan's pointer leads here */
@@ -47,7 +47,7 @@ static bool absence_is_noticed(struct space *sp, uint64_t wanted)
     uint64_t frozen[OFFERS_MAX / 64] = {0};
     struct explored found;
     for (uint32_t k = 0; k < sp->n_frozen; k++)
-        frozen[k / 64] |= UINT64_C(1) << k % 64;
+        offers_add(frozen, k);
     mutant_of(sp)->nth = 0;
     explore(sp,
             &(struct explore_options){
