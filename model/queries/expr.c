@@ -5,7 +5,8 @@
  * A comparison with `none` is false except `= none` and `!= none`. `+` and `-` take two numbers, two
  * durations, or a duration and a number of nanoseconds is refused; what overflows is an error of the scenario.
  *
- * Both sides of `and` and `or` are worked out. If the left side decides, an error on the right is ignored.
+ * Both sides of `and` and `or` are worked out. If the left side decides, an error on the right is ignored. To save
+ * time, a statement then does not look through a table for the right side of an `and`.
  *
  * A variable remembers, for each register, the version of the read that its value was made from, so that a write can
  * say what it was based on (no-lost-update). Of several reads the oldest counts.
@@ -399,13 +400,12 @@ static void keep_deciding_margins(struct gauge *g, const struct expr_op *op, con
     }
 }
 
-/* An op has failed, and its result would have been the top of the stack. If that op lies in the right side of an `and`
- * or `or` whose left side decides, this returns the `and` or `or`, with a stack that is ready for it. Otherwise NULL.
- */
-COLD static const struct expr_op *skip_decided_side(const struct expr_op *op, struct value *stack, uint32_t *n,
-                                                    struct scan *scan)
+/* An op has no result, which would have been the top of the stack. If that op lies in the right side of an `and` or
+ * `or` whose left side decides, this returns the `and` or `or`, with a stack that is ready for it. Otherwise NULL. */
+APART static const struct expr_op *skip_decided_side(const struct expr_op *op, struct value *stack, uint32_t *n,
+                                                     struct scan *scan)
 {
-    uint32_t depth = *n, valid = *n - 1; /* the values from `valid` on depend on the failed op, or come after it */
+    uint32_t depth = *n, valid = *n - 1; /* the values from `valid` on depend on that op, or come after it */
     for (op++; op->code != EX_END; op++) {
         if (op->code == EX_SCAN) {
             op += op->imm;
@@ -427,6 +427,28 @@ COLD static const struct expr_op *skip_decided_side(const struct expr_op *op, st
         }
     }
     return NULL;
+}
+
+/* The same as scan_step(), but it skips a search of a table that cannot change the result. A polling worker would
+ * otherwise repeat those of its `where` for every finished row. */
+APART static const struct expr_op *scan_if_needed(const struct m *m, struct scan *scan, const struct expr_op *op,
+                                                  struct value *stack, uint32_t *n)
+{
+    const bool begins_scan = op->code == EX_SCAN;
+    bool has_false = false;
+    for (uint32_t i = 0; i < *n && (begins_scan || op->code == EX_CELL_AT); i++)
+        has_false |= stack[i].tag == TAG_BOOL && stack[i].v == 0;
+    if (!has_false)
+        return scan_step(m, scan, op, stack, n);
+    struct scan skipped = *scan;
+    uint32_t depth = *n + begins_scan;
+    const struct expr_op *decided = skip_decided_side(begins_scan ? op + op->imm : op, stack, &depth, &skipped);
+    if (decided == NULL)
+        return scan_step(m, scan, op, stack, n);
+    *scan = skipped;
+    scan->begun = true;
+    *n = depth;
+    return decided - 1;
 }
 
 static const struct var_state *entries_of(const struct m *m, uint16_t client, const struct expr_op *op)
@@ -495,7 +517,9 @@ static inline bool evaluate(struct m *m, uint16_t client, const struct expr_scop
         if (is_scan_op(op)) {
             *failure = FAIL_TYPE;
             uint32_t depth = n; /* so that n can stay in a register */
-            op = scan_step(m, &scan, op, stack, &depth);
+            const bool is_statement = scope != NULL && scope != &of_rule;
+            const bool may_skip = is_statement && tracer == NULL && (gauge == NULL || !gauge->prefers_right);
+            op = may_skip ? scan_if_needed(m, &scan, op, stack, &depth) : scan_step(m, &scan, op, stack, &depth);
             n = depth;
             if (op == NULL)
                 return false;
