@@ -23,6 +23,9 @@ says 'grows for ever'
 for twin in "$loops"/*-[abc].fence; do
     check "$(basename "$twin" .fence) is not safe" 1 check "$twin" --work 20%
     says 'NOT SAFE'
+    # With so little work, a reduced search soon leaves out all that it may.
+    name="$(basename "$twin" .fence) does not pass with little work"
+    if "$fencepost" check "$twin" --work 1% >out 2>err; then bad "it exits with 0"; else good; fi
 done
 
 conclude
