@@ -58,11 +58,16 @@ def check_saved(path, answer, saved, budget):
 
 def check_file(path, folder, *budget):
     saved = folder / f"{path.parent.name}-{path.name}"
-    for words in re.findall(r"^# says: (.*)", path.read_text(), re.M):
-        text = " ".join(fencepost("check", path, *budget).stdout.split())
-        expect(words in text, f"{path.name} does not say: {words}", text)
     first = re.findall(r"^case (\S+) .*\bviolates\b", path.read_text(), re.M)[:1]
-    done = fencepost("check", path, "--json", "--fix", saved, *budget, *(f"--case={name}" for name in first))
+    command = ["check", path, "--fix", saved, *budget, *(f"--case={name}" for name in first)]
+    sayings = re.findall(r"^# says: (.*)", path.read_text(), re.M)
+    text = " ".join(fencepost(*command).stdout.split()) if sayings else ""
+    for words in sayings:
+        expect(words in text, f"{path.name} does not say: {words}", text)
+    done = None
+    if saved.exists() or not sayings:  # otherwise the text has shown that there is no fix
+        saved.unlink(missing_ok=True)
+        done = fencepost(*command, "--json")
     if saved.exists():
         check_saved(path, json.loads(done.stdout), saved, budget)
     else:
