@@ -15,9 +15,14 @@ check "long faults that are too many for a proof get the reduced search" 0 check
 says 'NO HARM FOUND'
 
 name='a search that runs out of work names the length that it has finished'
-"$(dirname "$fencepost")/without" reduced check pause.fence --work 1% -j 1 >out 2>err
-says 'UNDECIDED: no harm from faults of up to 16m'
-says 'undecided (no harm up to 16m)'
-says 'Runs that did no harm: a worker pauses'
-says_not 'before the keepalive'
+without=$(dirname "$fencepost")/without
+if [ -x "$without" ]; then
+    "$without" reduced check pause.fence --work 1% -j 1 >out 2>err
+    says 'UNDECIDED: no harm from faults of up to 16m'
+    says 'undecided (no harm up to 16m)'
+    says 'Runs that did no harm: a worker pauses'
+    says_not 'before the keepalive'
+else
+    skip "$without is missing"
+fi
 conclude
