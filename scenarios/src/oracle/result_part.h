@@ -333,10 +333,12 @@ ns time_to_recover(const struct result_judge *j, struct sim *s); /* stuck.c */
 /* --- two_leaders.c --- */
 
 bool plan_has_leaders(const struct model_plan *p);
-uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *s); /* NONE16: there is none */
+/* The first such lock from the lock `first` on; NONE16: there is none. */
+uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *s, uint16_t first);
 bool two_lead_after_faults(const struct result_judge *j, struct sim *s);
-/* Continues o, a copy of a run for which two_lead_after_faults() was true. Fills v if both leaders go on working. */
-bool two_leaders_probe(struct result_judge *j, struct observer *o, struct result_verdict *v);
+/* Continues o, a copy of a run for which two_lead_after_faults() was true. Fills v if two leaders of this lock go on
+ * working. */
+bool two_leaders_probe(struct result_judge *j, struct observer *o, uint16_t lock, struct result_verdict *v);
 
 /* --- the oracle of one case --- */
 

@@ -74,12 +74,12 @@ bool plan_has_leaders(const struct model_plan *p)
     return p->leadership != 0;
 }
 
-uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *sim)
+uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *sim, uint16_t first)
 {
     const struct model_plan *p = &j->c->model;
     if (!j->has_leaders)
         return NONE16;
-    for (uint16_t lock = 0; lock < (uint16_t)p->n_locks; lock++) {
+    for (uint16_t lock = first; lock < (uint16_t)p->n_locks; lock++) {
         const bool is_exclusive = is_leadership(p, lock) || !p->locks[lock].shares;
         if (is_exclusive && rival_leaders(p, sim, lock) & ~j->subjects.hidden)
             return lock;
@@ -89,7 +89,7 @@ uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *sim)
 
 bool two_lead_after_faults(const struct result_judge *j, struct sim *sim)
 {
-    if (lock_with_two_leaders(j, sim) == NONE16)
+    if (lock_with_two_leaders(j, sim, 0) == NONE16)
         return false;
     return !faults_last(j, sim, false) && !sim_outstanding_among(sim, j->judged);
 }
@@ -147,6 +147,7 @@ static struct ids main_loop_around(const struct model_plan *p, uint32_t pc)
     return loop;
 }
 
+/* The writes with which a custom lock is taken and renewed (STEP_IN_SECTION) are not the work of its holder. */
 static bool loop_changes_data(const struct model_plan *p, uint32_t pc)
 {
     const struct ids loop = main_loop_around(p, pc);
@@ -247,11 +248,9 @@ static struct split_brain find_split_brain(const struct model_plan *p, const str
 
 static bool play_observed(void *observer, ns until) { return observer_step(observer, until); }
 
-bool two_leaders_probe(struct result_judge *j, struct observer *copy, struct result_verdict *verdict)
+bool two_leaders_probe(struct result_judge *j, struct observer *copy, uint16_t lock, struct result_verdict *verdict)
 {
     const struct model_plan *p = &j->c->model;
-    const uint16_t lock = lock_with_two_leaders(j, copy->r->sim);
-    ASSERT(lock != NONE16);
     const bool both_still_lead = two_leaders_persist(copy->r, lock, ALL_PROCESSES, play_observed, copy);
     if (!both_still_lead)
         return false;

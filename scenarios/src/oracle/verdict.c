@@ -65,11 +65,17 @@ static void check_two_leaders(struct result_judge *j, struct sim *sim, struct re
 {
     if (!two_lead_after_faults(j, sim))
         return;
-    if (!copy_run(j, sim, &j->later))
-        return;
-    const bool both_work = two_leaders_probe(j, &j->later, verdict);
-    if (both_work)
-        verdict->kind = RESULT_TWO_LEADERS;
+    /* Two leaders of one lock may do no harm, while those of the next do. */
+    for (uint16_t lock = lock_with_two_leaders(j, sim, 0); lock != NONE16;
+         lock = lock_with_two_leaders(j, sim, (uint16_t)(lock + 1))) {
+        if (!copy_run(j, sim, &j->later))
+            return;
+        const bool both_work = two_leaders_probe(j, &j->later, lock, verdict);
+        if (both_work) {
+            verdict->kind = RESULT_TWO_LEADERS;
+            return;
+        }
+    }
 }
 
 static bool is_judged_effect(const struct subjects *subjects, name_id effect, uint64_t components)
@@ -293,7 +299,7 @@ bool result_stays_right(struct result_judge *j, struct sim *sim, struct result_v
     if (!j->scope.compares || run.too_many_starts)
         return false;
     const bool may_deadlock = j->suspects != NULL;
-    if (may_deadlock || lock_with_two_leaders(j, sim) != NONE16)
+    if (may_deadlock || lock_with_two_leaders(j, sim, 0) != NONE16)
         return false;
     const rule_set broken = broken_excusable_rules(sim);
     if (broken != 0) {
