@@ -17,7 +17,8 @@ static bool gives_up_a_transaction(const struct model_plan *p)
     return false;
 }
 
-/* Workers with one program that start together are rivals, of which any may win. So are those that take a lock. */
+/* Whether no worker takes a lock, and their programs or start times differ. Otherwise they are rivals, of which any may
+ * win. */
 static bool has_requests_in_order(const struct design *d)
 {
     const struct model_plan *p = &d->c->model;
@@ -117,7 +118,8 @@ uint32_t find_doubts(const struct design *d, const struct answer *a)
         doubts |= UINT32_C(1) << DOUBT_ORDER;
     if (lock_is_assumed(a->reached.left_out))
         doubts |= UINT32_C(1) << DOUBT_UNLINKED;
-    if (reduced_rows(d) == 0) /* else no `ignore` line for these would make it safe */
+    /* Skipped polls and rounds are conditions of a SAFE. After a reduced search the answer is no proof anyway. */
+    if (reduced_rows(d) == 0)
         doubts |= approximations_of(&a->reached);
     if (a->unjudged.n > 0)
         doubts |= UINT32_C(1) << DOUBT_UNJUDGED;

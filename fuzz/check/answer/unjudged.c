@@ -7,7 +7,7 @@
  * requirement of the file must then break, with at most one fault.
  *
  * "At least once" also holds if only the first of two mails is sent. So each single execution is taken out of the run
- * without faults too. Then a requirement must break, unless the place ends the same without it.
+ * without faults too, up to the 32nd. Then a requirement must break, unless the place ends the same without it.
  */
 #include "fuzz/check/answer/unjudged.h"
 
@@ -42,6 +42,7 @@ static uint64_t rules_listed_as_stated(const struct answer *a)
 
 #define EXECUTIONS_TRIED 32 /* the first so many */
 
+/* It tries each kind of fault with a few fixed lengths, which are the first `n_frozen` faults of the menu. */
 static bool absence_is_noticed(struct space *sp, uint64_t wanted)
 {
     uint64_t frozen[OFFERS_MAX / 64] = {0};
@@ -56,6 +57,7 @@ static bool absence_is_noticed(struct space *sp, uint64_t wanted)
     return found.found;
 }
 
+/* With NONE32 it leaves nothing out, and only counts the executions. */
 static bool play_without(struct player *p, uint32_t nth)
 {
     mutant_of(p->sp)->nth = nth;

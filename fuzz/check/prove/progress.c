@@ -20,7 +20,8 @@ void take_worse(struct check_cell *cell, struct check_cell other)
     if (!cell_is_worse(&other, cell))
         return;
 
-    /* The other cell's verdict and example count. It gets all that is true of the whole row. */
+    /* The other cell's verdict and example count. It gets each field that is not about one timing: the sums above, and
+     * those that cell.c sets in `*cell` itself. */
     other.by_line.ran = cell->by_line.ran;
     other.search.reached = cell->search.reached;
     other.search.record = cell->search.record;
@@ -33,7 +34,8 @@ void take_worse(struct check_cell *cell, struct check_cell other)
     other.design.start_bound = cell->design.start_bound;
     if (cell->old_value.n_lines > 0)
         other.old_value = cell->old_value;
-    if (cell->kind != CELL_ABSENT) /* that field is about the file's timing, which comes first */
+    const bool has_earlier_timing = cell->kind != CELL_ABSENT;
+    if (has_earlier_timing) /* `harmless_up_to` is about the file's own timing, which is the first */
         other.lengths.harmless_up_to = cell->lengths.harmless_up_to;
     *cell = other;
 }
@@ -46,7 +48,9 @@ static struct check_cell provisional_cell(const struct cell_search *c, enum task
     struct check_cell so_far = c->cell;
     if (task == TASK_DETAILS)
         choose_end(c->d, &latest);
-    if (task == TASK_OTHER_TIMINGS) /* if the design turns out to be unsafe, the file's timing is enough */
+    /* A timing under way is undecided. That must not hide the verdict of the file's own timing, which is all that the
+     * table needs if the design turns out to be unsafe. */
+    if (task == TASK_OTHER_TIMINGS)
         latest.kind = CELL_ABSENT;
     take_worse(&so_far, latest);
     so_far.search.next = task;
@@ -57,18 +61,23 @@ static struct check_cell provisional_cell(const struct cell_search *c, enum task
     return so_far;
 }
 
+/* A reduced search leaves runs out (reduction.h). If it is long even so, it becomes strict, and leaves out more. */
+static void reduce_from_now(struct cell_search *c, uint64_t work_done)
+{
+    if (!c->reduction->is_on)
+        c->work_before_reduction = work_done;
+    c->reduction->is_on = c->cell.search.reached.is_reduced = true;
+    c->reduction->is_strict |= work_done > c->work_before_reduction + c->d->o->work / SHARE_LENIENT;
+}
+
 bool cell_waits_for(struct cell_search *c, enum task task, uint64_t more_work, const struct check_cell *found)
 {
     while (!c->ended && !allows(c->allowed, task, c->work + more_work)) {
         const struct check_cell so_far = provisional_cell(c, task, more_work, *found);
         c->ended = !c->report(c, &so_far);
     }
-    if (c->allowed.reduces && c->reduction != NULL) {
-        if (!c->reduction->is_on)
-            c->work_before_reduction = c->work + more_work;
-        c->reduction->is_on = c->cell.search.reached.is_reduced = true;
-        c->reduction->is_strict |= c->work + more_work > c->work_before_reduction + c->d->o->work / SHARE_LENIENT;
-    }
+    if (c->allowed.reduces && c->reduction != NULL)
+        reduce_from_now(c, c->work + more_work);
     return !c->ended;
 }
 

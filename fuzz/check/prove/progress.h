@@ -2,6 +2,10 @@
  *
  * progress.h - the state of the search of one cell, and how that search waits for more work.
  *
+ * A *cell* is the verdict on one kind of fault, its *row*, for one design. Its search has *tasks*, in the order of enum
+ * task: a few likely faults, then *sweeps* over all moments and lengths, first with the file's own start times and then
+ * with other *timings*. *Work* is counted in simulated events.
+ *
  * The table (table.h) gives each cell an *allowance* of work, round by round. When a search has used its allowance, it
  * reports a provisional cell and waits for a greater one. So all cells of a design advance together, and a row that
  * finds harm soon does not wait for one that takes minutes.
@@ -17,7 +21,7 @@
 struct allowance {
     enum task last; /* the last task that may run, at most TASK_OTHER_TIMINGS */
     bool details;   /* TASK_DETAILS may run */
-    bool reduces;   /* from now on, its sweeps try each situation once */
+    bool reduces;   /* from now on, its sweeps leave out runs that resemble earlier ones, and prove nothing */
     uint64_t work;
 };
 

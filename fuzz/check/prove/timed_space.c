@@ -22,11 +22,11 @@
 #define SLOWER_BY (4 * NS_PER_MS) /* enough to tell the replicas apart, and too little for any timeout */
 #define EVENTS_AFTER_UNTIL 100000 /* after so many events past the file's end, no new step is expected */
 
-static void add_time_line(struct check_cell *cell, const char *before, const char *name, ns time, const char *after)
+static void add_time_line(struct check_cell *cell, const char *before, ns time, const char *after)
 {
     char line[CELL_LINE_BYTES], date[48];
     (void)date_text(time, date, sizeof date);
-    (void)snprintf(line, sizeof line, "%s%s %s%s", before, name, date + (name[0] == '\0' ? strlen("at ") : 0), after);
+    (void)snprintf(line, sizeof line, "%s %s%s", before, date + strlen("at "), after);
     cell_add_line(cell, line);
     cell->n_timing = cell->n_lines;
 }
@@ -41,7 +41,7 @@ static void add_slow_links(struct check_cell *cell, const struct model_plan *p, 
             continue;
         (void)snprintf(before, sizeof before, "net %s - %s delay", p->sim->names->text[p->replicas[replica].name],
                        p->sim->names->text[p->replicas[other].name]);
-        add_time_line(cell, before, "", usual->delay_max + SLOWER_BY, usual->datagram ? " datagram" : "");
+        add_time_line(cell, before, usual->delay_max + SLOWER_BY, usual->datagram ? " datagram" : "");
     }
 }
 
@@ -195,8 +195,8 @@ static enum space_problem add_rows(struct timed_space *t, const struct design *d
     for (uint32_t i = 0; i < sizeof limits / sizeof *limits; i++) {
         (void)snprintf(t->lines.line[until], CELL_LINE_BYTES, "limit rows %u", (unsigned)limits[i]);
         const enum space_problem problem = open_space(t, d, signs, times);
-        if (problem == SPACE_OK)
-            return SPACE_OK;
+        if (problem == SPACE_OK || problem == SPACE_NO_MEMORY)
+            return problem;
     }
     t->lines = before;
     return open_space(t, d, signs, times);
@@ -217,9 +217,12 @@ static void add_timing_lines(struct check_cell *lines, const struct compiled *c,
 {
     if (timing->slow_replica != 0)
         add_slow_links(lines, &c->model, timing->slow_replica - 1);
-    for (uint32_t i = 0; i < timing->n; i++)
-        add_time_line(lines, "start ", c->sim.names->text[c->sim.processes[timing->start[i].process].name],
-                      timing->start[i].at, "");
+    for (uint32_t i = 0; i < timing->n; i++) {
+        char before[CELL_LINE_BYTES - 48];
+        const name_id node = c->sim.processes[timing->start[i].process].name;
+        (void)snprintf(before, sizeof before, "start %s at", c->sim.names->text[node]);
+        add_time_line(lines, before, timing->start[i].at, "");
+    }
 }
 
 /* For a file whose own end would cut runs short. The run without faults may fill a table before the end that it needs,
@@ -230,12 +233,13 @@ static enum space_problem open_with_later_end(struct timed_space *t, const struc
 {
     const uint32_t n_lines = t->lines.n_lines;
     const ns after_last_start = time_sum(time_sum(length.longest_fault, delay), length.recovery);
+    /* A plain `until` ends a run once nothing keeps it going. A loop that still changes data must be played on. */
     const bool is_exact = written->loops_change || written->c.lasts_until > 0;
     enum space_problem problem = SPACE_ENDLESS;
     for (uint32_t shorter = 0; problem == SPACE_ENDLESS && shorter <= SHORTER_ENDS; shorter++) {
         const ns end = end_after_recovery(times.last_start, after_last_start, shorter, length.has_keepalive);
         t->lines.n_lines = t->lines.n_timing = n_lines;
-        add_time_line(&t->lines, "until", "", end, is_exact ? " exactly" : "");
+        add_time_line(&t->lines, "until", end, is_exact ? " exactly" : "");
         problem = open_space(t, d, signs, times);
     }
     return problem;
@@ -253,9 +257,12 @@ static enum space_problem open_with(struct timed_space *t, const struct design *
     }
     add_timing_lines(&t->lines, c, timing);
     const ns last_start = needs_later_end ? time_sum(last_fault_start(written), timing->delay) : NS_NEVER;
-    const rule_set signs = c->signs & ~signs_judged(written->whole);
-    const struct fault_times times = {last_start, c->model.flow->patience, written->role, c->model.has_poll_rounds,
-                                      d->judge};
+    const rule_set signs = c->signs & ~signs_judged(written->whole); /* those that the file does not ask for itself */
+    const struct fault_times times = {.last_start = last_start,
+                                      .patience = c->model.flow->patience,
+                                      .role = written->role,
+                                      .may_skip_polls = c->model.has_poll_rounds,
+                                      .like = d->judge};
     enum space_problem problem = needs_later_end
                                      ? open_with_later_end(t, d, written, signs, times, timing->delay, length)
                                      : open_space(t, d, signs, times);
@@ -296,12 +303,13 @@ enum space_problem timed_open_row(struct timed_space *t, const struct design *d,
                                   const struct timing *timing, enum row row)
 {
     const struct keepalive_bounds bounds = keepalive_bounds(written, row);
-    if (bounds.near == 0)
+    const bool has_usual_lengths = bounds.near == 0; /* else `near` is the longest fault without the keepalive */
+    if (has_usual_lengths)
         return open_with(t, d, written, timing, usual_length(written, space_longest_fault(written)), row);
-    const struct timing sooner = keepalive_timing(bounds, *timing);
+    const struct timing with_bounded_starts = keepalive_timing(bounds, *timing);
     const struct run_length length = {bounds.keepalive + bounds.near, written->c.model.flow->near_recovery,
                                       bounds.keepalive > 0};
-    const enum space_problem problem = open_with(t, d, written, &sooner, length, row);
+    const enum space_problem problem = open_with(t, d, written, &with_bounded_starts, length, row);
     if (problem == SPACE_OK)
         keepalive_shorten_faults(bounds, t->sp, &t->lines);
     return problem;

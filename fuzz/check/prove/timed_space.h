@@ -14,10 +14,14 @@
  * All changes are `start`, `net`, `until` and `limit rows` lines that are added to the file, so `--only` can replay
  * them. Words:
  *
+ *     space      a compiled design, with the menu of faults that a search may add. An *offer* is one fault of the menu
+ *     row        `enum row` is a kind of fault, and a *cell* is its verdict. `limit rows` is about database tables
  *     written    the space with the file's own timing and end
  *     leeway     what the judge allows for, because a search has moved the end or the starts. For example, a line that
  *                is true only at the file's own end is *tied* to it, and is still judged there
  *     flow       the times that follow from the programs (model/plan/flow.h), such as the time to recover from a fault
+ *     keepalive  a timer of hours, as in TCP. If all others are far shorter, the flow also has the `near_` times, which
+ *                leave it out. A fault then lasts briefly, or just beyond that timer, but nothing in between
  *     signs      rules that a run watches only if it is asked to
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_TIMED_SPACE_H

@@ -22,6 +22,7 @@
 /* The workers whose starts can be varied. `asks` has a granter_bit() for each lock or queue that a worker uses. */
 struct workers {
     const struct space *sp;
+    bool lacks_memory;
     uint32_t n;
     struct worker_start {
         uint16_t process;
@@ -40,6 +41,8 @@ static bool compete(const struct workers *all, const struct worker_start *a, con
     return are_rivals(&all->sp->c.model, a->process, b->process);
 }
 
+/* If anybody asks for a lock or job, only those who do are moved. Without a run, granters_asked() answers for the whole
+ * program. */
 static void find_workers(struct workers *all)
 {
     const struct compiled *c = &all->sp->c;
@@ -116,11 +119,12 @@ static struct turn watch_first_grant(struct run *r, const struct worker_start *w
 
 /* Returns the turn of `first` in a run in which it starts `delay` later, and its rivals never start. `from` is NS_NEVER
  * if it has none. */
-static struct turn turn_of(const struct workers *all, const struct worker_start *first, ns delay)
+static struct turn turn_of(struct workers *all, const struct worker_start *first, ns delay)
 {
     const struct compiled *c = &all->sp->c;
     ns *begins = calloc(c->sim.n_processes, sizeof *begins);
     struct turn turn = {NS_NEVER, NS_NEVER, 0};
+    all->lacks_memory |= begins == NULL;
     if (begins == NULL)
         return turn;
     if (c->sim.begins != NULL)
@@ -131,6 +135,7 @@ static struct turn turn_of(const struct workers *all, const struct worker_start 
     struct run *r = RUN_NEW(CASE_COMPILED(c), .faults.begins = begins,
                             .end = ENDS_AT(end_after_late_start(until_of(c), delay)),
                             .reads = {.what = FOR_STATES, .idling = IDLE_SKIPPED});
+    all->lacks_memory |= r == NULL;
     if (r != NULL)
         turn = first->asks == 0 ? watch_changes(r) : watch_first_grant(r, first);
     run_free(r);
@@ -163,7 +168,7 @@ static ns delay_of_first(const struct workers *all, const struct worker_start *f
 }
 
 /* The timing in which the rivals ask during or after the turn of `first`. It is the written one if no start changes. */
-static struct timing timing_after(const struct workers *all, const struct worker_start *first, bool is_late)
+static struct timing timing_after(struct workers *all, const struct worker_start *first, bool is_late)
 {
     struct timing timing = WRITTEN_TIMING;
     struct turn turn = turn_of(all, first, 0);
@@ -192,6 +197,7 @@ static struct timing timing_after(const struct workers *all, const struct worker
 }
 
 /* Workers with one role are interchangeable, so only one of them has to go first. */
+/* Of workers that are alike, one stands for all: the one that `role` names. */
 static bool goes_first(const struct workers *all, const struct worker_start *worker)
 {
     bool has_rival = false;
@@ -247,5 +253,5 @@ uint32_t find_other_timings(struct space *written, struct timing out[TIMINGS_MAX
             if (!timing_is_written(&timing))
                 out[n++] = timing;
         }
-    return n;
+    return all.lacks_memory ? NONE32 : n;
 }
