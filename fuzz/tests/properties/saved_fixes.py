@@ -6,6 +6,7 @@ search without the file's own faults must not find it. The designs are those of 
 `# says:` lines are model-labelled, and up to COUNT files of the library that predict a violation.
 """
 import json
+import os
 import random
 import re
 import subprocess
@@ -15,6 +16,7 @@ from pathlib import Path
 from common import COUNT, FENCEPOST, SEED, TREE, conclude, expect, seen
 
 FOLDERS = ("classic", "seeds", "incidents", "systems", "start")
+TEXTBOOK_WORK = ("--work", "20%") if os.environ.get("FENCEPOST_SHALLOW") else ()
 
 
 def fencepost(*words):
@@ -79,7 +81,7 @@ library = sorted(path for name in FOLDERS for path in (TREE / "scenarios" / name
 random.Random(SEED).shuffle(library)
 with tempfile.TemporaryDirectory() as temporary:
     for file in sorted((TREE / "reports/tests/check/textbook").glob("*.fence")):
-        check_file(file, Path(temporary), "-j", 1)
+        check_file(file, Path(temporary), "-j", 1, *TEXTBOOK_WORK)
     for file in library[:COUNT]:
         check_file(file, Path(temporary), "-j", 1, "--work", "3%")
 conclude("fixes", "designs without a fix")
