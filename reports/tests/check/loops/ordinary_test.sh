@@ -23,9 +23,15 @@ says 'grows for ever'
 for twin in "$loops"/*-[abc].fence; do
     check "$(basename "$twin" .fence) is not safe" 1 check "$twin" --work 20%
     says 'NOT SAFE'
-    # With so little work, a reduced search soon leaves out all that it may.
-    name="$(basename "$twin" .fence) does not pass with little work"
-    if "$fencepost" check "$twin" --work 1% >out 2>err; then bad "it exits with 0"; else good; fi
+    # With so little work, a reduced search soon leaves out all that it may. It then misses one harm, which needs a
+    # pause in one certain round.
+    name="$(basename "$twin" .fence) is not called safe with little work"
+    "$fencepost" check "$twin" --work 1% >out 2>err
+    case $?:$twin in
+    0:*/quorum-scheduler-b.fence) says 'NO HARM FOUND. This is no proof' ;;
+    0:*) bad "it exits with 0" ;;
+    *) good ;;
+    esac
 done
 
 conclude
