@@ -3,7 +3,7 @@
 #
 # ordinary_test.sh: correct designs with loops, in their natural size, get an answer, and their twins are not safe. A
 # twin has the name of its design and a letter. All labels are model-labelled.
-# Nightly: the proofs take minutes, and the Kafka consumer a quarter of an hour of CPU time.
+# Nightly: the proofs take minutes, and the Kafka consumer up to ten minutes of CPU time.
 . sim/tests/outside.sh
 loops=$tree/reports/tests/check/loops
 
