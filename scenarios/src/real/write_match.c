@@ -232,13 +232,13 @@ static struct tally *find_tally(const struct matcher *x, const struct write *w, 
 static void add_to_tally(struct matcher *x, struct write *w, struct tally more)
 {
     struct tally *t = find_tally(x, w, more.shape);
-    if (t == NULL && w->n_tallies == TALLIES_MAX)
-        t = LIST_END(&x->tallies) - 1;
-    if (t == NULL) {
+    if (t == NULL && w->n_tallies != TALLIES_MAX) {
         *LIST_ADD(&x->out->arena, &x->tallies) = more;
         w->n_tallies = x->tallies.n - w->first_tally;
         return;
     }
+    if (t == NULL)
+        t = &x->tallies.row[x->tallies.n - 1];
     t->count += more.count;
     merge(&t->operations, &more.operations);
 }
