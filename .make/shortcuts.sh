@@ -1,6 +1,6 @@
 #!/bin/sh
 # make shortcuts: breaks each shortcut of the search on purpose, and expects fuzz/tests/grid_test.c to notice.
-# For two guards no search is known that goes wrong without them, so early_end_test.c asks them directly.
+# Where no search of that test goes wrong without a guard, early_end_test.c or symmetry_test.c asks the guard directly.
 . .make/steps.sh
 
 here=$BUILD/shortcuts
@@ -11,9 +11,11 @@ is_noticed() {
     sed "$2" "$1" >"$here/broken.c"
     if cmp -s "$1" "$here/broken.c"; then echo "$1 no longer has the line that '$2' changes" && return 1; fi
     ${CC:-cc} -std=c11 -O1 -w -I. -D_POSIX_C_SOURCE=200809L -D_DARWIN_C_SOURCE -D_FILE_OFFSET_BITS=64 -o "$here/tests" \
-        "$here/broken.c" sim/tests/test.c "$BUILD/fuzz/tests/grid_test.o" "$BUILD/fuzz/tests/early_end_test.o" "$BUILD/all.a" || return
+        "$here/broken.c" sim/tests/test.c "$BUILD/fuzz/tests/grid_test.o" "$BUILD/fuzz/tests/early_end_test.o" \
+        "$BUILD/scenarios/tests/analysis/symmetry_test.o" "$BUILD/all.a" || return
     "$here/tests" "$3" >"$here/out" 2>&1
-    grep -m 1 -e 'grid_test.c:[0-9]*: seed' -e 'early_end_test.c:[0-9]*: second' "$here/out" || { echo "no plain run differs" && return 1; }
+    grep -m 1 -e 'grid_test.c:[0-9]*: seed' -e 'early_end_test.c:[0-9]*: second' -e 'a and b should differ' "$here/out" ||
+        { echo "no plain run differs" && return 1; }
 }
 
 grid='over a grid' merges='sweeps that stop' rounds='a run with skipped rounds'
@@ -29,11 +31,11 @@ step "a run is spent though a line reads a node" is_noticed model/queries/quiesc
     's/return !p->reads_nodes/return true/' 'a run is not spent while'
 step "an outcome leaves out what lines see of nodes" is_noticed model/queries/query.c \
     's/i < m->p->n_visible/false/' 'a variable is part of the outcome'
+step "nodes count as symmetric though a line reads one" is_noticed scenarios/src/analysis/symmetry.c \
+    's/.variable, of_process(x, op->tag))/.variable)/' 'nodes differ if a requirement reads'
 if [ -z "${FENCEPOST_SHALLOW:-}" ]; then # these take long
-    nodes='no shortcut overlooks' few='the few schedules'
+    nodes='no shortcut overlooks'
     step "a state leaves out what lines see of nodes" is_noticed model/digest.c 's/digest_visible(m, h);/;/' "$nodes"
-    step "nodes count as symmetric though a line reads one" is_noticed scenarios/src/analysis/symmetry.c \
-        's/.variable, of_process(x, op->tag))/.variable)/' "$few"
     step "nobody asks what a line does with a variable" is_noticed scenarios/src/runner/flow.c \
         's/case EX_VISIBLE: return .*/case EX_VISIBLE: return 0;/' "$nodes"
     step "clocks count as local though a line compares them" is_noticed scenarios/src/runner/flow.c 's/i < x->p->n_visible/false/' "$nodes"

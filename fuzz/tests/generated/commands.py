@@ -10,8 +10,10 @@ import subprocess
 from pathlib import Path
 from typing import NamedTuple
 
-# The budgets of the searches are counted in events, and stay far below this. It only ends a command that hangs.
-CPU_SECONDS = int(os.environ.get("FENCEPOST_CPU_LIMIT", 60))
+# It only ends a command that hangs. The budgets of the searches are counted in events, and most stay far below this.
+# But the search for a plainer finding does not count its reference runs: `exhaust` of the small design 185 takes about
+# a minute.
+CPU_SECONDS = int(os.environ.get("FENCEPOST_CPU_LIMIT", 240))
 
 ANSWERS = (0, 1, 4)  # the exit statuses for: nothing found, something found, undecided
 REPLAYS = (*ANSWERS, 2)  # a finding may be an error of the scenario, such as a limit that it reaches

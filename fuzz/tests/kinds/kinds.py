@@ -13,6 +13,7 @@ from pathlib import Path
 from typing import Callable
 
 FAILS, HOLDS, HOLDS_IF, UNDECIDED, REFUSES = "fails", "holds", "holds, if", "undecided", "refuses"
+NO_HARM = "no harm found"
 BY_STATUS = {0: HOLDS, 1: FAILS, 2: REFUSES, 4: UNDECIDED}
 RULES = {"lead": "one-leader-per-term", "native": "one-leader-per-term", "invariant": "always"}
 # Every other cell must have the right answer.
@@ -22,8 +23,10 @@ del EXCEPTIONS["served", "bug", "coverage"]
 EXCEPTIONS["served", "fixed", "coverage"] = UNDECIDED  # samples prove nothing
 for name in ("check", "coverage"):
     EXCEPTIONS["eight", "fixed", name] = UNDECIDED  # data is compared for at most five workers
-    EXCEPTIONS["random", "fixed", name] = UNDECIDED  # within BOUNDS
     EXCEPTIONS["loop", "fixed", name] = HOLDS_IF  # endless workers have no final data to compare
+# BOUNDS allow no proof of this one, and only `check` makes a reduced search.
+EXCEPTIONS["random", "fixed", "check"] = NO_HARM
+EXCEPTIONS["random", "fixed", "coverage"] = UNDECIDED
 # These proofs take seconds, and get a larger budget.
 LONG = {("loop", "fixed", "check"), ("loop", "fixed", "coverage"), ("random", "fixed", "exhaust")}
 BOUNDS = {"fuzz": "-j 1 -n 300", "exhaust": "-k 1 --steps 2", "check": "-j 1 --work 2%", "coverage": "-j 1 --work 2%"}
@@ -162,6 +165,8 @@ class Design:
     def check(self) -> str:
         r = self.ask(f"check {self.own}" + self.budget("check"))
         self.expect(r.returncode != 1 or self.rule in r.stdout, "another rule", r)
+        if r.returncode == 0 and r.stdout.startswith("NO HARM FOUND"):
+            return NO_HARM
         return HOLDS_IF if r.returncode == 0 and r.stdout.startswith("SAFE, if") else self.answer(r)
 
     def coverage(self) -> str:

@@ -72,6 +72,15 @@ TEST("nodes differ if a requirement, an ignored place or a lossy link names only
     expect_pairs(world, pairs, sizeof pairs / sizeof *pairs);
 }
 
+TEST("nodes differ if a requirement reads a variable of only one of them")
+{
+    static const char world[] = "fencepost 2\nnode a b\na, b:\n  let my.bad = 0\n";
+    static const struct pair pairs[] = {
+        {"always: expect a.my.bad = 0\n", "always: expect a.my.bad = 0\nalways: expect b.my.bad = 0\n"},
+        {"always: expect b.my.bad = 0\n", "always: expect a.my.bad = 0 and b.my.bad = 0\n"}};
+    expect_pairs(world, pairs, sizeof pairs / sizeof *pairs);
+}
+
 TEST("nodes differ if a loop over them computes something that depends on their order")
 {
     static const char world[] = "fencepost 2\nstore db\nnode a b c\na, b, c:\n  let n = 0\n  let v[me] = 1\n";
