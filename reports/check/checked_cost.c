@@ -88,12 +88,15 @@ static uint32_t counted_line_around(const struct model_plan *p, uint32_t pc)
 static struct loop busiest_loop(const struct design *d)
 {
     struct loop best = {0}, best_own = {0};
-    uint32_t n = 0, lines = 0;
+    uint32_t n = 0;
+    struct line_set in_trace = {0};
     struct cell_run x = design_replay(d, &(struct check_cell){0});
     const struct record *trace = x.r == NULL || !(x.r->options & SIM_KEEP_TRACE) ? NULL : sim_trace(x.r->sim, &n);
     for (uint32_t i = 0; i < n; i++)
-        lines = trace[i].line > lines && trace[i].line < LINES_MAX ? trace[i].line : lines;
-    for (uint32_t line = 1; line <= lines; line++) {
+        line_set_put(&in_trace, trace[i].line, true);
+    for (uint32_t line = 1; line <= FILE_LINES_MAX; line++) {
+        if (!line_set_has(&in_trace, line))
+            continue;
         const struct loop loop = loop_at(trace, n, line, plan_exchange(&x.c->sim));
         if (line_receives(&x.c->model, line) || loop.rounds < ROUNDS_LEAST || loop.period == 0)
             continue;

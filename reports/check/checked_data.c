@@ -156,12 +156,12 @@ static void json_answer(struct text *t, const struct design *d)
     json_number_or_null(t, "start_bound_ns", d->cell[ROW_NONE].design.start_bound > 0,
                         d->cell[ROW_NONE].design.start_bound);
     json_open(t, "overdue_lines", '[');
-    for (uint32_t line = 1; line < LINES_MAX; line++)
-        if (d->answer->reached.excused.of[for_line(line)] & EXCUSE_BIT(EXCUSE_MORE_TIME))
+    for (uint32_t line = 1; line <= FILE_LINES_MAX; line++)
+        if (line_was_overdue(d, line))
             JSON_ITEMS(t, line);
     text_char(t, ']');
     json_open(t, "never_ran", '[');
-    for (uint32_t line = 1; line < LINES_MAX && design_worst(d) < CELL_UNDECIDED; line++)
+    for (uint32_t line = 1; line <= FILE_LINES_MAX && design_worst(d) < CELL_UNDECIDED; line++)
         if (line_set_has(&d->answer->never_ran, line))
             JSON_ITEMS(t, line);
     text_char(t, ']');

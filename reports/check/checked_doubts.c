@@ -394,6 +394,16 @@ static struct text how_to_forbid(const struct design *d, enum doubt doubt)
     return PHRASE("If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.");
 }
 
+bool line_was_overdue(const struct design *d, uint32_t line)
+{
+    if (!(d->answer->reached.excused.of[for_line(line)] & EXCUSE_BIT(EXCUSE_MORE_TIME)))
+        return false;
+    for (uint32_t i = 0; i < d->c->model.n_own_lines; i++) /* other lines have the same slot */
+        if (d->c->model.own_lines[i].line == line)
+            return true;
+    return false;
+}
+
 void doubts_advice(struct text *t, const struct checked *k, line_fn each)
 {
     static const char *const is_right[NAMED_DOUBTS] = {[DOUBT_REPEATS] = "each start is a request of its own",
@@ -427,8 +437,8 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
              PHRASE("The `work` in line {} never threw an exception, so its handler was not tested. To try that, add "
                     "`may [?also ]throw`.",
                     d->answer->never_threw, d->c->n_mays == 0));
-    for (uint32_t line = 1; d->answer != NULL && line < LINES_MAX; line++)
-        if (d->answer->reached.excused.of[for_line(line)] & EXCUSE_BIT(EXCUSE_MORE_TIME))
+    for (uint32_t line = 1; d->answer != NULL && line <= FILE_LINES_MAX; line++)
+        if (line_was_overdue(d, line))
             each(t, k, PHRASE("In some runs, {}.", overdue_text(&d->c->model, line, 0)));
     if (design_doubts(d) >> DOUBT_STARTS & 1)
         each(

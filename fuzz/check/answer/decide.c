@@ -27,10 +27,7 @@ static bool lacks_takeover(enum gap gap)
     return gap == GAP_ONE_WORKER || gap == GAP_NO_TAKEOVER || gap == GAP_NO_FAILOVER;
 }
 
-static bool line_was_tested(const struct answer *a, uint32_t line)
-{
-    return line >= LINES_MAX || line_set_has(&a->reached.tested, line);
-}
+static bool line_was_tested(const struct answer *a, uint32_t line) { return line_set_has(&a->reached.tested, line); }
 
 uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p, const struct requirement *r)
 {

@@ -32,7 +32,7 @@ static void add_caveat(const struct design *d, struct answer *a, enum caveat_kin
 static bool is_open_in_every_order(const struct design *d, struct result_place job)
 {
     for (uint32_t i = 0; result_reference(d->judge, i) != NULL; i++)
-        if (result_value(result_reference(d->judge, i), job).tag == TAG_NONE)
+        if (result_value(result_reference(d->judge, i), job).tag == TAG_NONE) /* a result has only the open jobs */
             return false;
     return true;
 }
@@ -49,8 +49,8 @@ void find_undone_work(const struct design *d, struct answer *a)
         for (uint32_t pc = 0; pc < p->n_code; pc++) {
             if (!result_step_writes(d->judge, pc, subject))
                 continue;
-            was_tried |= p->code[pc].line < LINES_MAX && line_set_has(&a->reached.changes, p->code[pc].line);
-            was_done |= p->code[pc].line >= LINES_MAX || line_set_has(&a->reached.done, p->code[pc].line);
+            was_tried |= line_set_has(&a->reached.changes, p->code[pc].line);
+            was_done |= line_set_has(&a->reached.done, p->code[pc].line);
         }
         if (was_tried && !was_done && result_change_of(d->judge, subject).n == 0)
             add_caveat(d, a, CAVEAT_ALWAYS_REFUSED, subject);
@@ -91,7 +91,7 @@ static uint32_t handler_never_run(const struct design *d, enum fault_kind kind, 
         if (h == NULL || (kind == FAULT_THROW && !step_can_throw(k)))
             continue;
         const uint32_t line = p->code[h->code].line;
-        if (line < LINES_MAX && line_set_has(&d->answer->never_ran, line))
+        if (line_set_has(&d->answer->never_ran, line))
             return line;
     }
     return 0;
@@ -165,7 +165,7 @@ uint32_t design_unfinished_work(const struct design *d, enum fault_kind kind)
     const struct record *trace = calm == NULL ? NULL : sim_trace(calm->sim, &n);
     for (uint32_t i = 0; i < n && found == 0; i++) {
         const struct record *r = &trace[i];
-        if (r->verb != V_WORKS || r->at == 0 || r->line >= LINES_MAX || line_set_has(&tried, r->line))
+        if (r->verb != V_WORKS || r->at == 0 || line_set_has(&tried, r->line))
             continue;
         line_set_put(&tried, r->line, true);
         if (is_completed_unfinished(d, kind, r))

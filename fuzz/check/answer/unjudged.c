@@ -7,17 +7,21 @@
  * requirement of the file must then break, with at most one fault.
  *
  * "At least once" also holds if only the first of two mails is sent. So each single execution is taken out of the run
- * without faults too, up to the 32nd. Then a requirement must break, unless the place ends the same without it.
+ * without faults too. Then a requirement must break, unless the place ends the same without it.
  */
 #include "fuzz/check/answer/unjudged.h"
 
 #include "fuzz/check/base/row_search.h"
 #include "fuzz/check/prove/timed_space.h"
 
+#define OMIT_ALL 0
+#define OMIT_NONE NONE32 /* the executions are only counted */
+
+/* The interpreter asks mutant_omits() whether to leave a step out. */
 struct mutant {
     struct omission omission; /* first, so that the plan's pointer leads here */
     const uint8_t *steps;     /* by instruction: it is left out */
-    uint32_t nth;             /* only this one of their executions, from 1; 0: all */
+    uint32_t nth;             /* only this one of their executions, from 1; or OMIT_ALL, or OMIT_NONE */
     uint32_t seen; /* executions so far. It is no part of the world, so `nth` is only for runs without snapshots */
 };
 
@@ -28,7 +32,7 @@ static bool mutant_omits(struct omission *self, uint32_t pc, uint16_t client, ns
     struct mutant *mutant = (struct mutant *)self;
     (void)client;
     (void)now;
-    return mutant->steps[pc] && (++mutant->seen == mutant->nth || mutant->nth == 0);
+    return mutant->steps[pc] && (++mutant->seen == mutant->nth || mutant->nth == OMIT_ALL);
 }
 
 static uint64_t rules_listed_as_stated(const struct answer *a)
@@ -40,16 +44,15 @@ static uint64_t rules_listed_as_stated(const struct answer *a)
     return rules;
 }
 
-#define EXECUTIONS_TRIED 32 /* the first so many */
-
-/* It tries each kind of fault with a few fixed lengths, which are the first `n_frozen` faults of the menu. */
+/* Whether one of the rules `wanted` breaks if all executions are left out. It tries each kind of fault with a few fixed
+ * lengths, which are the first `n_frozen` faults that the space offers. */
 static bool absence_is_noticed(struct space *sp, uint64_t wanted)
 {
     uint64_t frozen[OFFERS_MAX / 64] = {0};
     struct explored found;
     for (uint32_t k = 0; k < sp->n_frozen; k++)
         offers_add(frozen, k);
-    mutant_of(sp)->nth = 0;
+    mutant_of(sp)->nth = OMIT_ALL;
     explore(sp,
             &(struct explore_options){
                 .faults = 1, .wanted = wanted, .memory = STATE_BYTES, .work = SMALL_SEARCH_WORK, .offers = frozen},
@@ -57,7 +60,7 @@ static bool absence_is_noticed(struct space *sp, uint64_t wanted)
     return found.found;
 }
 
-/* With NONE32 it leaves nothing out, and only counts the executions. */
+/* Plays the run without faults, and leaves out this execution. p->found then says whether a wanted rule broke. */
 static bool play_without(struct player *p, uint32_t nth)
 {
     mutant_of(p->sp)->nth = nth;
@@ -65,18 +68,24 @@ static bool play_without(struct player *p, uint32_t nth)
     return player_play(p, NULL);
 }
 
+/* Each execution costs one run. Steps with more executions are not tried, and so count as not judged. */
+#define EXECUTIONS_MAX 1000
+
 static bool each_absence_is_noticed(struct space *sp, uint32_t subject, uint64_t wanted)
 {
     struct player *p = player_new(sp, wanted);
-    bool noticed = p != NULL && play_without(p, NONE32);
+    bool noticed = p != NULL && play_without(p, OMIT_NONE);
     const uint32_t executions = mutant_of(sp)->seen;
+    noticed &= executions <= EXECUTIONS_MAX;
     const uint64_t whole = noticed ? result_subject_hash(sp->c.judge, p->run->sim, subject) : 0;
-    for (uint32_t nth = 1; noticed && executions > 1 && nth <= executions && nth <= EXECUTIONS_TRIED; nth++)
+    for (uint32_t nth = 1; noticed && executions > 1 && nth <= executions; nth++)
         noticed = play_without(p, nth) && (p->found || result_subject_hash(sp->c.judge, p->run->sim, subject) == whole);
     player_free(p);
     return noticed;
 }
 
+/* result_uncompared() has assumed that nothing would notice a missing change. This clears may_be_missing and
+ * one_may_be_missing where a requirement does notice. It never clears may_repeat. */
 static void mutate(const struct design *d, struct answer *a, struct space *sp, uint64_t wanted)
 {
     const struct model_plan *p = &sp->c.model;
@@ -113,7 +122,7 @@ static void try_mutants(const struct design *d, struct answer *a)
 /* A step that no run came to cannot go wrong. The answer lists its handler or branch as one that never ran. */
 static bool was_reached(const struct answer *a, const struct instr *k)
 {
-    return k->line >= LINES_MAX || line_set_has(&a->reached.changes, k->line);
+    return line_set_has(&a->reached.changes, k->line);
 }
 
 static void list_uncompared(const struct design *d, struct answer *a)

@@ -1,6 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
  * unjudged.h - finds the writes and side effects that no requirement judges. They make a design only "SAFE, if".
+ *
+ * Most changes are judged by comparing the final data with that of the runs without faults. The others are
+ * *uncompared* (struct uncompared, in scenarios/src/runner/result.h). They are listed by *subject*: the key, column,
+ * table, queue or side effect that they change. Each stays on the list until a requirement of the file is shown to
+ * judge it. To drop one wrongly is the dangerous error, because it can give a plain SAFE.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_ANSWER_UNJUDGED_H
 #define FENCEPOST_FUZZ_CHECK_ANSWER_UNJUDGED_H

@@ -63,7 +63,7 @@ uint64_t cell_work_needed(const struct check_cell *cell)
 
 void reached_join(struct search_reach *all, const struct search_reach *more)
 {
-    for (uint32_t i = 0; i < LINES_MAX / 64; i++) {
+    for (uint32_t i = 0; i < LINE_SET_WORDS; i++) {
         all->branches.bits[i] |= more->branches.bits[i];
         all->tested.bits[i] |= more->tested.bits[i];
         all->held.bits[i] |= more->held.bits[i];

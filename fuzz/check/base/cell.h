@@ -93,15 +93,21 @@ struct lengths {
     bool exact;     /* of a window: the lengths beside it do not break the rule */
 };
 
-#define LINES_MAX 1024 /* of a file; nothing is known of later lines */
+/* Reports that show or measure each line stop before this one. No verdict may depend on it. */
+#define LINES_MAX 1024
+
+#define LINE_SET_WORDS (FILE_LINES_MAX / 64 + 1)
 struct line_set {
-    uint64_t bits[LINES_MAX / 64];
+    uint64_t bits[LINE_SET_WORDS];
 };
-static inline bool line_set_has(const struct line_set *s, uint32_t line) { return s->bits[line / 64] >> line % 64 & 1; }
+static inline bool line_set_has(const struct line_set *s, uint32_t line)
+{
+    return line <= FILE_LINES_MAX && s->bits[line / 64] >> line % 64 & 1;
+}
 static inline void line_set_put(struct line_set *s, uint32_t line, bool in)
 {
     uint64_t bit = UINT64_C(1) << line % 64;
-    if (line > 0 && line < LINES_MAX)
+    if (line > 0 && line <= FILE_LINES_MAX)
         s->bits[line / 64] = in ? s->bits[line / 64] | bit : s->bits[line / 64] & ~bit;
 }
 

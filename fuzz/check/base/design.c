@@ -19,7 +19,7 @@
 static void comment_out(char *text, size_t length, const struct line_set *lines)
 {
     uint32_t line = 1;
-    for (size_t at = 0; at < length && line < LINES_MAX; at++) {
+    for (size_t at = 0; at < length; at++) {
         if (text[at] == '\n')
             line++;
         else if (line_set_has(lines, line))

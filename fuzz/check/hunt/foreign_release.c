@@ -104,7 +104,7 @@ void find_foreign_release(struct row_search *search)
     struct side_example *example = &search->cell->search.reached.foreign_release;
     struct line_set tried = {0};
     for (const struct instr *k = p->code; k < p->code + p->n_code && search->cell->lengths.bound > 0; k++) {
-        if (k->line >= LINES_MAX || line_set_has(&tried, k->line) || !may_free_any_holder(p, k))
+        if (line_set_has(&tried, k->line) || !may_free_any_holder(p, k))
             continue;
         struct long_faults found = {.sp = search->sp};
         struct explored ignored;

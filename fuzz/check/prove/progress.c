@@ -10,7 +10,7 @@
 
 void take_worse(struct check_cell *cell, struct check_cell other)
 {
-    for (uint32_t i = 0; i < LINES_MAX / 64; i++)
+    for (uint32_t i = 0; i < LINE_SET_WORDS; i++)
         cell->by_line.ran.bits[i] |= other.by_line.ran.bits[i];
     reached_join(&cell->search.reached, &other.search.reached);
     record_join(&cell->search.record, &other.search.record);

@@ -48,7 +48,7 @@ struct line_set branches_never_run(const struct model_plan *p, const struct sear
 {
     struct line_set never = {0};
     add_branches(p, NULL, &never);
-    for (uint32_t i = 0; i < LINES_MAX / 64; i++)
+    for (uint32_t i = 0; i < LINE_SET_WORDS; i++)
         never.bits[i] &= ~reached->branches.bits[i];
     return never;
 }

@@ -108,7 +108,7 @@ static bool find_leeway(struct timed_space *t, const struct space *written, cons
 static bool is_exposed(const struct instr *step)
 {
     const bool is_thread_of_protocol = step->origin != 0 && step->step_end == 0; /* such as its renewals */
-    const bool has_line = step_has_line(step) && step->line < LINES_MAX && !is_thread_of_protocol;
+    const bool has_line = step_has_line(step) && !is_thread_of_protocol;
     return has_line && !step_is(step, IS_SILENT) && op_of(step)->flow != FLOW_END;
 }
 

@@ -58,6 +58,46 @@ check "a line about one row does not judge its whole column" 0 check repeated.fe
 says 'runs.done is written every time'
 follow 'at end'
 answers "the advised line judges both rows" 1
+last_of_many() { # ROUNDS of two writes to row a, and the last line of the program
+    design 'table runs' '  row a done none' '  row b done none' 'node w' 'w:' '  let began = wall' "  for i in 1..$1:" \
+        '    update runs/a set done began' '    update runs/a set done began' "$2" \
+        'at end: expect runs/a.done != none' 'may pause' 'at most 1 faults'
+}
+last_of_many 20 '  update runs/b set done began'
+answers "a write that nothing judges is found after 40 others" 0
+says 'runs.done is written every time'
+last_of_many 20 ''
+answers "40 writes of which none can be missed are judged" 0 --strict=safe
+last_of_many 501 ''
+answers "writes that are too many to try do not count as judged" 0
+says 'runs.done is written every time'
+
+# --- long files
+
+after_comments() { # LINE...: a design with these lines after 1,100 comments
+    design "$(awk 'BEGIN { for (i = 0; i < 1100; i++) print "# a comment" }')" "$@"
+}
+after_comments 'store db' 'node w' 'w:' '  write db/x 1' '  read db/x as v' '  if v = 7:' '    effect "mail"' \
+    'always: expect effect "mail" at most once'
+answers "a requirement far down in a file must be put to the test too" 4
+says 'this was not tested'
+grep -v '^always' design.fence >untaken.fence
+check "a branch far down is named if it never ran" 0 check untaken.fence
+says 'branch at line 11'
+after_comments 'table orders at db' '  row 1 state "open" due 12h15m' 'node sweeper' 'until 5m' 'sweeper:' \
+    '  repeat every 1m:' '    read first orders where state = "open" and due < now as o' '    on failure: continue' \
+    '    effect "refund" key o' '    update o set state "closed"' 'may crash sweeper'
+answers "faults reach a step far down that first runs after until" 1
+after_comments 'case today with effect-key' 'node w' 'w:' '  effect "open" key "1"' '  wait 5s' '  effect "close" key "1"' \
+    'rule closed "it is closed in time"' '  after effect "open" within 10s: expect effect "close"' 'may pause up to 3m'
+answers "an excused deadline far down has its true line" 0
+says 'In some runs, line 1109 was false for longer than its limit'
+answers "also in JSON" 0 --json
+says '"overdue_lines":[1109]'
+after_comments 'lock l redis-nx ttl 30s' 'store db n 0' 'node a b c d' 'a, b, c, d:' '  acquire l' '  read db/n as n' \
+    '  work 5s' '  write db/n n + 1 if unchanged' '  release l' 'may pause'
+answers "the advice names a busy loop far down" 0 --work 1% -v
+says 'Most events come from line 1106,'
 
 # --- counters
 

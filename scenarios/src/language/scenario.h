@@ -16,6 +16,8 @@
 #include "scenarios/src/language/gate_names.h"
 #include "sim/sim.h"
 
+#define FILE_LINES_MAX 20000u /* syntax/bounds.h has the other limits of a file */
+
 /* --- problems -------------------------------------------------------------------------- */
 
 #define DIAGS_MAX 10

@@ -245,8 +245,8 @@ TEST("files, lines and names have limits, each tested at it and above")
     check_repeated("x", NAME_BYTES_MAX + 1, 1, "this name is longer than 64 bytes");
     check_repeated("x ", LINE_BYTES_MAX / 2, 0, "");
     check_repeated("x  ", LINE_BYTES_MAX / 3 + 2, 1, "this line is longer than 4096 bytes");
-    check_repeated("x\n", LINES_MAX, 0, "");
-    check_repeated("x\n", LINES_MAX + 1, 1, "a scenario can have at most 20000 lines");
+    check_repeated("x\n", FILE_LINES_MAX, 0, "");
+    check_repeated("x\n", FILE_LINES_MAX + 1, 1, "a scenario can have at most 20000 lines");
     check_repeated(" ", FILE_BYTES_MAX, 0, "");
     check_repeated(" ", FILE_BYTES_MAX + 1, 1, "a scenario can have at most 1048576 bytes; this has 1048577");
     check_repeated("x", (size_t)10 << 20, 1, "a scenario can have at most 1048576 bytes; this has 10485760");

@@ -47,11 +47,11 @@ const char *expander_text(struct expander *x, const char *format, ...)
 
 bool expander_count_work(struct expander *x)
 {
-    if (expander_ok(x) && (++x->work > EXPANDED_WORDS_MAX || x->out.lines.n > LINES_MAX))
+    if (expander_ok(x) && (++x->work > EXPANDED_WORDS_MAX || x->out.lines.n > FILE_LINES_MAX))
         diag_add(x->diags, token_place(&x->place),
                  "with every 'for' and protocol written out, this file has more than %u lines or %u words; use fewer "
                  "names",
-                 LINES_MAX, EXPANDED_WORDS_MAX);
+                 FILE_LINES_MAX, EXPANDED_WORDS_MAX);
     return expander_ok(x);
 }
 

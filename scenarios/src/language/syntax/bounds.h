@@ -8,7 +8,6 @@
 #define LANGUAGE_VERSION 2
 
 #define FILE_BYTES_MAX (1u << 20)
-#define LINES_MAX 20000u
 #define LINE_BYTES_MAX 4096u
 #define DEPTH_MAX 32u              /* of indented blocks */
 #define PARENTHESES_MAX 16u        /* inside one another */

@@ -512,8 +512,8 @@ void source_read(struct source *s, struct arena *a, const char *text, size_t len
     for (size_t at = 0; at < s->length && !a->failed; number++) {
         const char *end = memchr(s->text + at, '\n', s->length - at);
         size_t n = end == NULL ? s->length - at : (size_t)(end - (s->text + at));
-        if (number > LINES_MAX) {
-            diag_add(d, (struct place){number, 1, 1, 0}, "a scenario can have at most %u lines", LINES_MAX);
+        if (number > FILE_LINES_MAX) {
+            diag_add(d, (struct place){number, 1, 1, 0}, "a scenario can have at most %u lines", FILE_LINES_MAX);
             break;
         }
         *LIST_ADD(a, &s->starts) = (uint32_t)at;
