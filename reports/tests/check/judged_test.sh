@@ -147,6 +147,20 @@ design 'node main spare client' 'until 30s' 'main:' '  lead term 1' '  repeat ev
     '    send client "ok"' 'client:' '  send spare "ask"' '  receive "ok"' 'may cut'
 answers "a leader that waits for messages is at work" 1
 
+# beside_heartbeat PERIOD: two holders write every 30s for ever, while a third node fills the run with events.
+beside_heartbeat() {
+    design 'lock l central ttl 10s' 'store da' 'store db' 'node a b h' 'until 1m' 'start b at 1s' \
+        'h:' '  let n = 0' "  repeat every $1:" '    let n = n + 1' '    write da/beat n' \
+        'a:' '  acquire l' '  keep l' '  repeat every 30s: write da/x me' \
+        'b:' '  acquire l' '  keep l' '  repeat every 30s: write db/x me' \
+        'ignore da/x' 'ignore da/beat' 'ignore db/x' 'at 3s: pause a for 20s'
+}
+beside_heartbeat 500ms
+check "two leaders are found beside a slow heartbeat" 1 exhaust -k 0 --strict design.fence
+beside_heartbeat 5ms
+check "a heartbeat that ends the watch for two leaders early leaves the run undecided" 0 exhaust -k 0 design.fence
+says 'Undecided: some results were not compared'
+
 # --- the first line, and the list
 
 like headline-blind-del 's/redis-nx ttl 30s retry 10s/redis ttl 30s/' 'may pause a' 'at most 1 faults'

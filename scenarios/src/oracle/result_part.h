@@ -338,7 +338,8 @@ uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *s, uint
 bool two_lead_after_faults(const struct result_judge *j, struct sim *s);
 /* Continues o, a copy of a run for which two_lead_after_faults() was true. Fills v if two leaders of this lock go on
  * working. */
-bool two_leaders_probe(struct result_judge *j, struct observer *o, uint16_t lock, struct result_verdict *v);
+enum two_leaders { TWO_LEADERS_NONE, TWO_LEADERS_FOUND, TWO_LEADERS_UNKNOWN };
+enum two_leaders two_leaders_probe(struct result_judge *j, struct observer *o, uint16_t lock, struct result_verdict *v);
 
 /* --- the oracle of one case --- */
 

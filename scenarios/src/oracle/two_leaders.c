@@ -15,6 +15,7 @@
  * What must stay true:
  *  1. No grace period begins while a fault lasts in the leaders' component.
  *  2. Leaders that merely believe in their role are not reported: too many of them must also work.
+ *  3. If the second period is cut short before too many have worked, the outcome is unknown.
  */
 #include "model/program/graph.h"
 #include "model/program/summary.h"
@@ -35,6 +36,8 @@ static ns grace_period(const struct flow *flow)
 
 /* --- who leads ------------------------------------------------------------------------------------------------- */
 
+/* With the step `lead`, a node leads if its own check says so, whatever the others think. With any other lock, it leads
+ * if it has not given the lock back, even after its lease, and runs a program that loops with it. */
 static bool leads(const struct model_plan *p, struct sim *sim, uint16_t lock, uint16_t process)
 {
     if (is_leadership(p, lock))
@@ -54,6 +57,7 @@ static uint32_t leaders_allowed(const struct model_plan *p, uint16_t lock)
     return is_semaphore(p, lock) ? p->locks[lock].permits : 1;
 }
 
+/* The components of the lock's leaders, if there are more than it allows. Else 0. */
 uint64_t rival_leaders(const struct model_plan *p, struct sim *sim, uint16_t lock)
 {
     uint32_t leaders = 0;
@@ -105,7 +109,8 @@ static bool is_down_or_impaired(const struct sim *sim, uint64_t processes, uint6
 }
 
 /* The grace period begins after the last fault, and no earlier than the end of the run, because the new leader may have
- * just been elected. */
+ * just been elected. Returns whether the rivals still lead at its end. A process that stays down is a fault that never
+ * ends, unless it is among `dispensable`. play() plays one event of the copy, or returns false if none is due. */
 bool two_leaders_persist(const struct run *run, uint16_t lock, uint64_t dispensable, play_fn play, void *copy)
 {
     const struct model_plan *p = &run->model;
@@ -158,7 +163,12 @@ static bool loop_changes_data(const struct model_plan *p, uint32_t pc)
 }
 
 /* What a process was seen to do: three kinds of work, and any step in a loop that changes data. */
-enum seen { SEEN_CHANGE = 1, SEEN_AS_HOLDER = 2, SEEN_FOR_PEERS = 4, SEEN_IN_CHANGING_LOOP = 8 };
+enum seen {
+    SEEN_CHANGE = 1,    /* a step that changes data */
+    SEEN_AS_HOLDER = 2, /* a step that the rules count as work under a lock, such as `work` or `effect` */
+    SEEN_FOR_PEERS = 4, /* a step that matters to the other nodes, such as `send` or `decide` */
+    SEEN_IN_CHANGING_LOOP = 8
+};
 
 static void note_step(const struct model_plan *p, uint8_t *seen, uint32_t pc)
 {
@@ -172,8 +182,9 @@ static void note_step(const struct model_plan *p, uint8_t *seen, uint32_t pc)
         *seen |= SEEN_IN_CHANGING_LOOP;
 }
 
-/* Plays a grace period, and fills `seen`, which is by process. Returns the locks that were granted in that time. */
-static uint64_t watch_work(const struct result_judge *j, struct observer *copy, uint8_t *seen)
+/* Plays a grace period, and fills `seen`, which is by process. copy->served gets the locks that were granted in that
+ * time. Returns false if an error or the limit of events has ended the period early. */
+static bool watch_work(const struct result_judge *j, struct observer *copy, uint8_t *seen)
 {
     const struct model_plan *p = &j->c->model;
     const struct play_limit limit = limit_from_now(copy, grace_period(j->flow), QUIET_EVENTS);
@@ -182,7 +193,7 @@ static uint64_t watch_work(const struct result_judge *j, struct observer *copy, 
     while (observer_next(copy, limit))
         if (copy->done_by != NONE16)
             note_step(p, &seen[process_of_client(p, copy->done_by)], copy->done);
-    return copy->served;
+    return !copy->broken && copy->events < limit.events;
 }
 
 /* The kind of step that counts as a leader's work. If a leader changes data in its loop, only such changes count: an
@@ -209,6 +220,7 @@ static enum seen work_of_leaders(const struct model_plan *p, const struct observ
 /* A leader that waits for requests works as soon as one comes, unless the store is going to refuse its writes. */
 static bool awaits_work(const struct model_plan *p, const struct observer *o, enum seen work, uint16_t process)
 {
+    /* A gate is a safeguard that a case can switch off. off_for_some has a bit for each that some server lacks. */
     const bool stores_check_tokens = !(p->off_for_some >> GATE_STORE_TOKEN & 1);
     if (work == SEEN_CHANGE && stores_check_tokens)
         return false;
@@ -248,19 +260,20 @@ static struct split_brain find_split_brain(const struct model_plan *p, const str
 
 static bool play_observed(void *observer, ns until) { return observer_step(observer, until); }
 
-bool two_leaders_probe(struct result_judge *j, struct observer *copy, uint16_t lock, struct result_verdict *verdict)
+enum two_leaders two_leaders_probe(struct result_judge *j, struct observer *copy, uint16_t lock,
+                                   struct result_verdict *verdict)
 {
     const struct model_plan *p = &j->c->model;
     const bool both_still_lead = two_leaders_persist(copy->r, lock, ALL_PROCESSES, play_observed, copy);
     if (!both_still_lead)
-        return false;
+        return TWO_LEADERS_NONE;
 
-    const uint64_t granted = watch_work(j, copy, j->worked);
-    if (granted >> lock & 1) /* the nodes take turns, and let each lease expire */
-        return false;
+    const bool has_watched_whole_period = watch_work(j, copy, j->worked);
+    if (copy->served >> lock & 1) /* the nodes take turns, and let each lease expire */
+        return TWO_LEADERS_NONE;
     const struct split_brain split = find_split_brain(p, copy, j->worked, lock);
     if (split.surplus == NONE16)
-        return false;
+        return has_watched_whole_period ? TWO_LEADERS_NONE : TWO_LEADERS_UNKNOWN;
     *verdict = (struct result_verdict){
         .about = p->locks[lock].name,
         .asker = NONE16,
@@ -268,5 +281,5 @@ bool two_leaders_probe(struct result_judge *j, struct observer *copy, uint16_t l
         .of_semaphore = is_semaphore(p, lock),
         .got = &j->got,
     };
-    return true;
+    return TWO_LEADERS_FOUND;
 }

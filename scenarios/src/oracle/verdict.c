@@ -44,7 +44,8 @@ static enum deadlock check_deadlock(struct result_judge *j, struct sim *sim, str
     return deadlock;
 }
 
-/* Whether somebody asks for a lock or a primary for ever. */
+/* Whether somebody asks for a lock or a primary for ever. This is not asked while a fault is *outstanding*: its
+ * beginning or its end is still to come. */
 static void check_progress(struct result_judge *j, struct sim *sim, struct result_verdict *verdict)
 {
     if (!may_be_stuck(j, sim) || sim_outstanding_among(sim, j->judged))
@@ -65,17 +66,21 @@ static void check_two_leaders(struct result_judge *j, struct sim *sim, struct re
 {
     if (!two_lead_after_faults(j, sim))
         return;
+    bool is_unknown = false;
     /* Two leaders of one lock may do no harm, while those of the next do. */
     for (uint16_t lock = lock_with_two_leaders(j, sim, 0); lock != NONE16;
          lock = lock_with_two_leaders(j, sim, (uint16_t)(lock + 1))) {
         if (!copy_run(j, sim, &j->later))
             return;
-        const bool both_work = two_leaders_probe(j, &j->later, lock, verdict);
-        if (both_work) {
+        const enum two_leaders outcome = two_leaders_probe(j, &j->later, lock, verdict);
+        if (outcome == TWO_LEADERS_FOUND) {
             verdict->kind = RESULT_TWO_LEADERS;
             return;
         }
+        is_unknown |= outcome == TWO_LEADERS_UNKNOWN;
     }
+    if (is_unknown)
+        verdict->kind = unknown_future(j, verdict);
 }
 
 static bool is_judged_effect(const struct subjects *subjects, name_id effect, uint64_t components)
@@ -154,6 +159,9 @@ static void judge_components_alone(struct result_judge *j, const struct judged_r
             if (alone.nearest != NULL && verdict->nearest != NULL) /* reports show it beside the whole result */
                 alone.nearest = verdict->nearest;
             *verdict = alone;
+        } else if (alone.kind == RESULT_NOT_COMPARED && verdict->kind < RESULT_HALF_DONE) {
+            verdict->kind = RESULT_NOT_COMPARED; /* what is unknown about a part is unknown about the whole */
+            verdict->still_changes |= alone.still_changes;
         }
     }
     j->subjects.hidden = 0;
@@ -281,7 +289,7 @@ bool result_judge(struct result_judge *j, struct sim *sim, struct result_verdict
 {
     j->excused = excuses_of_run(sim);
     bool is_judged = try_to_judge(j, sim, false, verdict);
-    const bool has_unknown_line = j->has_unknown_line;
+    const bool has_unknown_line = j->has_unknown_line; /* set by result_line_comes_true() in play_on.c */
     if (!is_judged)
         is_judged = judge_when_settled(j, sim, verdict);
     const bool is_unknown = has_unknown_line || (!is_judged && !ignores_rule(j, INV_RIGHT_RESULT));
@@ -291,7 +299,10 @@ bool result_judge(struct result_judge *j, struct sim *sim, struct result_verdict
     return !j->arena.failed;
 }
 
-/* A worker that restarts later finds nothing to do, so a right result stays right. But its start can add a second
+/* A shortcut for a search, which asks it about a run whose data can no longer change, although the run has not ended.
+ * True: the run will end as right, with all broken rules excused. False is always safe: the search then plays on.
+ *
+ * A worker that restarts later finds nothing to do, so a right result stays right. But its start can add a second
  * reference result, which would end an excuse. So nothing is excused here while faults remain. */
 bool result_stays_right(struct result_judge *j, struct sim *sim, struct result_verdict *verdict)
 {
