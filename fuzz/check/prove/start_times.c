@@ -16,16 +16,18 @@
 struct start_search {
     struct check_cell *cell;
     struct space *sp; /* its runs are long enough for the latest start */
-    rule_set wanted;
+    rule_set wanted;  /* the rules that are looked for: harm, and half-done work (WHOLE_WORK_WANTED) */
     uint64_t work_left;
 };
 
+/* Tries each start of the worker from `least` to `most`. The sweep ends at harm, but goes on past half-done work. In
+ * its result, `rest` says how it ended apart from a finding, and `by_order` has the harm that is due to the order. */
 static struct explored sweep_starts(struct start_search *search, uint16_t process, ns least, ns most, rule_set wanted)
 {
     const struct explore_options o = {.wanted = wanted,
                                       .lesser = wanted & WHOLE_WORK_WANTED,
                                       .memory = STATE_BYTES,
-                                      .work = search->work_left + 1,
+                                      .work = search->work_left + 1, /* 0 would mean no limit */
                                       .start = start_step(search->sp, process, most),
                                       .least_start = least};
     struct explored swept;
@@ -54,13 +56,20 @@ static struct step rounded_start(struct space *sp, const struct schedule *found,
     return is_same ? tried.row[i] : found->row[i];
 }
 
+static bool has_left_starts_open(const struct explored *swept)
+{
+    return swept->rest != EXPLORE_COMPLETE || swept->not_compared + swept->too_short > 0;
+}
+
+static bool is_harm(const struct counterexample *run) { return run->found && run->culprit.invariant != INV_WHOLE_WORK; }
+
 static void note_if_unfinished(struct check_cell *cell, uint16_t process, const struct explored *swept)
 {
     if (swept->rest == EXPLORE_STOPPED)
         cell_give_up(cell, OPEN_BY_STOP);
     else if (swept->rest == EXPLORE_NO_MEMORY)
         cell_give_up(cell, OPEN_BY_MEMORY);
-    else if (swept->rest != EXPLORE_COMPLETE || swept->not_compared + swept->too_short > 0)
+    else if (has_left_starts_open(swept))
         cell->search.reached.open_starts |= process_bit(process);
 }
 
@@ -70,9 +79,13 @@ static struct counterexample search_range(struct start_search *search, uint16_t 
 {
     for (rule_set wanted = search->wanted; least <= most && wanted != 0;) {
         const struct explored swept = sweep_starts(search, process, least, most, wanted);
-        if (swept.found)
-            return counterexample_of(&swept);
-        note_if_unfinished(search->cell, process, &swept);
+        const struct counterexample run = counterexample_of(&swept);
+        if (!is_harm(&run))
+            note_if_unfinished(search->cell, process, &swept);
+        if (run.found) {
+            search->wanted &= ~WHOLE_WORK_WANTED; /* from now on, only harm would be worse */
+            return run;
+        }
         if (swept.by_order.rules == 0)
             break;
         const struct step start = rounded_start(search->sp, &swept.by_order.schedule, swept.by_order.first, true);
@@ -89,14 +102,16 @@ static bool search_first_period(struct start_search *search, uint16_t process, n
     const struct compiled *c = &search->sp->c;
     struct search_reach *reached = &search->cell->search.reached;
     const ns written = written_start(&c->sim, process);
-    if (c->confirmed >> DOUBT_TOGETHER & 1)
+    const bool confirms_starts = c->confirmed >> DOUBT_TOGETHER & 1; /* `ignore rule any-start-time` */
+    if (confirms_starts)
         return false;
     const struct explored swept = sweep_starts(search, process, written + LAG_MAX + 1, written + LAG_MAX + period,
                                                search->wanted);
     const bool does_harm = swept.found || swept.by_order.rules != 0;
-    if (does_harm && !(c->fixed_starts & process_bit(process)))
+    const bool has_start_line = (c->fixed_starts & process_bit(process)) != 0;
+    if (does_harm && !has_start_line)
         reached->needs_common_start = true;
-    else if (!does_harm && swept.rest != EXPLORE_COMPLETE)
+    else if (!does_harm && has_left_starts_open(&swept))
         reached->open_starts |= process_bit(process);
     return !does_harm;
 }
@@ -109,14 +124,17 @@ static bool is_covered_by_earlier_worker(const struct space *sp, uint16_t proces
     bool goes_by_order = p->has_node_steps || p->n_drawers > 0 || p->n_replicas > 0;
     for (uint32_t i = 0; i < p->n_locks; i++)
         goes_by_order |= p->locks[i].kind == LOCK_QUORUM;
-    return sp->role[process] != process && !goes_by_order;
+    const bool is_like_earlier_worker = sp->role[process] != process; /* `role` is the first worker that is alike */
+    return is_like_earlier_worker && !goes_by_order;
 }
 
-/* Starts up to LAG_MAX after the written one only decide ties, which have a search of their own. */
+/* Sweeps the later starts of the worker, and then the earlier ones unless it is periodic. Starts up to LAG_MAX
+ * nanoseconds after the written one only decide ties, which have a search of their own. */
 static struct counterexample search_worker(struct start_search *search, const struct space *written, uint16_t process)
 {
     const ns start = written_start(&written->c.sim, process), period = period_among_periodic(&written->c, process);
-    const bool can_move = written->role[process] != NONE16 && !keeps_stated_start(&written->c, process);
+    const bool is_worker_process = written->role[process] != NONE16;
+    const bool can_move = is_worker_process && !keeps_stated_start(&written->c, process);
     if (!can_move || is_covered_by_earlier_worker(written, process))
         return NO_COUNTEREXAMPLE;
     if (period > 0) {
@@ -126,9 +144,10 @@ static struct counterexample search_worker(struct start_search *search, const st
     }
     const struct counterexample later = search_range(search, process, start + LAG_MAX + 1 + period,
                                                      time_sum(start, written->start_bound));
-    if (later.found || period > 0)
+    if (is_harm(&later) || period > 0)
         return later;
-    return search_range(search, process, 1, start - 1);
+    const struct counterexample earlier = search_range(search, process, 1, start - 1);
+    return earlier.found ? earlier : later;
 }
 
 static struct timing search_workers(struct start_search *search, const struct space *written)
@@ -142,9 +161,8 @@ static struct timing search_workers(struct start_search *search, const struct sp
             continue;
         const struct step start = rounded_start(search->sp, &run.schedule, culprit_bit(run.culprit), false);
         worst = timing_with_start(written, process, start.size);
-        if (run.culprit.invariant != INV_WHOLE_WORK)
+        if (is_harm(&run))
             break;
-        search->wanted &= ~WHOLE_WORK_WANTED; /* only harm would be worse */
     }
     return worst;
 }
@@ -163,7 +181,7 @@ struct timing find_harmful_start(const struct design *d, struct space *written, 
                                       .wanted = space_judged_rules(sp, rules & ~RULE_BIT(INV_LINEARIZABLE)),
                                       .work_left = d->o->work / SHARE_STARTS};
         search_prepare(sp, search.wanted & ~WHOLE_WORK_WANTED, &cell->search.reached.excused);
-        sp->passes_over_order = true;
+        sp->passes_over_order = true; /* harm that is due to the order goes to `by_order`, and is no finding */
         worst = search_workers(&search, written);
         sp->passes_over_order = false;
         space_note_excuses_in(sp, NULL);

@@ -13,6 +13,13 @@
  *     harm among rivals (fuzz/schedules/order.h)     the cell's finding
  *     harm that is due to the order of the workers    an assumption: "SAFE, if"
  *     harm by the phase of a periodic node            the assumption of fuzz/schedules/phases.h
+ *
+ * *Rivals* are workers that ask for one lock or queue, or run the same program. Harm is *due to the order* if it stays
+ * when all rivals start equally late, as when a report runs before the workers that it reads from. The *phase* of a
+ * periodic node is its start within its first period.
+ *
+ * A worker whose sweep does not finish must get its bit in the cell's `open_starts`. Otherwise the answer would claim
+ * that all its starts were tried.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_START_TIMES_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_START_TIMES_H

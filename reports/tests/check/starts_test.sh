@@ -60,4 +60,34 @@ check "a length does not read as a safe limit" 1 check poll.fence -j 1
 says 'LOST from 19s'
 says 'With other start times, less may be enough.'
 check "because another start does need less" 1 run poll.fence --only 'start w2 at 5.5s; before w1 writes db/n: pause w1 for 15s'
+
+# At 21s, `late` times out between its writes. Only near 5.1s does it see both workers busy.
+cat >both.fence <<'END'
+fencepost 2
+lock l central ttl 20s
+table t at db
+  row r busy 0 seen 0 a 0 b 0
+node w1 w2 late
+start late at 15s
+w1, w2:
+  wait 5s
+  update t/r set busy busy + 1
+  work 100ms
+  update t/r set busy busy - 1
+  wait 15s
+  acquire l
+  work 5s
+  release l
+late:
+  update t/r set seen busy
+  update t/r set a 1
+  acquire l within 6s
+  update t/r set b 1
+  release l
+always: expect t/r.seen < 2
+ignore t.seen
+may delay up to 1ms
+END
+check "half-done work of a later start does not hide the harm of an earlier one" 1 check both.fence -j 1
+says 'start late at 5.1s'
 conclude
