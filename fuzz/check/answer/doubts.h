@@ -4,8 +4,14 @@
  * confirmed.
  *
  * Each doubt turns SAFE into "SAFE, if", until the file confirms it with an `ignore` line. For example, a job that runs
- * twice after a crash is no harm by itself, so the answer is "SAFE, if the job may run twice". enum doubt lists them
- * all.
+ * twice after a crash is no harm by itself, so the answer is "SAFE, if the job may run twice". enum doubt, in
+ * scenarios/src/language/scenario.h, lists them all.
+ *
+ * A missed doubt is the dangerous error, because the answer is then a plain SAFE.
+ *
+ * A *subject* is a key, column, table, queue or side effect whose final value is compared between runs. A *place* is
+ * one such value, such as one cell of a column. A *reference* is the result of a run without faults in which each
+ * worker starts once. References differ if the order of the workers matters. d->judge computes them.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_ANSWER_DOUBTS_H
 #define FENCEPOST_FUZZ_CHECK_ANSWER_DOUBTS_H

@@ -57,11 +57,33 @@ design 'table t at db' '  row x n 0' '  row y n 0' 'node a b' 'may pause a up to
 answers "a transaction that a deadlock fails is shown" 0
 says 'if a transaction may fail in a deadlock'
 
+# deadlock_in_loop AFTER-NODE HANDLER: the same deadlock, in two rounds of a loop.
+deadlock_in_loop() {
+    design 'table t at db' '  row x n 0' '  row y n 0' "node a b $1" 'may pause a up to 1s' 'until 1m' \
+        'a:' '  repeat 2:' '    transaction db:' '      update t/x set n 1' '      update t/y set n 1' "$2" \
+        'b:' '  repeat 2:' '    transaction db:' '      update t/y set n 1' '      update t/x set n 1' "$2"
+}
+for handler in '' '    on conflict: stop' '    on conflict: break'; do
+    deadlock_in_loop '' "$handler"
+    answers "a loop is no retry if the conflict leaves it, with '$handler'" 0
+    says 'if a transaction may fail in a deadlock'
+done
+deadlock_in_loop '' '    on conflict: wait 1s'
+answers "a loop that goes on after the conflict is a retry" 0
+says_not 'deadlock'
+deadlock_in_loop 'restart after 1s' ''
+answers "so is a restart" 0
+says_not 'deadlock'
+
 design 'store db' 'node a b' 'a: write db/state "active"' 'b: write db/state "cancelled"' 'start b at 1s' 'may delay'
 answers "a result that depends on the order of two requests is shown" 0
 says 'SAFE, if the order of the workers may decide between "cancelled" and "active" for db/state'
 follow ignore
 answers "any order can be confirmed" 0 --strict=safe
+design 'store db' 'lock l central ttl 5s' 'node a b c d' 'a: write db/state "active"' 'b: write db/state "cancelled"' \
+    'start b at 1s' 'c, d:' '  acquire l' '  release l' 'may delay up to 2s'
+answers "a lock of other workers does not hide that order" 0
+says 'SAFE, if the order of the workers may decide between "cancelled" and "active" for db/state'
 
 design 'store db x 0 y 0 z 0' 'node a' 'a:' '  write db/x 1' '  write db/y 1' '  write db/z 1' 'may crash a' \
     'at end: expect db/x = db/y' 'at end: expect db/y = db/z' 'at end: expect db/z <= db/x' 'always: expect db/x < 2'
