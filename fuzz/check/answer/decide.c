@@ -18,7 +18,9 @@
 #include "fuzz/search/goal.h"
 #include "model/program/summary.h"
 
-#define SHARE_OF_LIKELY_FAULTS 16 /* with fast polls, only the likely faults have a chance in so little work */
+/* A further divisor of the work of search_for_effects_and_jobs(), for a design that polls often. Its search could not
+ * finish anyway, so it gets just enough work to try the likely faults (hunt/likely.h). */
+#define SHARE_OF_LIKELY_FAULTS 16
 
 /* --- when a requirement holds ------------------------------------------------------------------------------------ */
 
@@ -43,7 +45,8 @@ uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p
     return untested;
 }
 
-/* A leader's rules are tested once another node has led, or would after a fault that the `may` lines leave out. */
+/* The rules for leaders can only break if two different nodes lead. If only one has led because the `may` lines allow
+ * no fault that replaces it, it is enough that another node takes over in a separate run without the first. */
 static bool lacks_second_leader(const struct design *d, const struct answer *a)
 {
     if (d->c->model.leadership == 0)
@@ -74,19 +77,32 @@ static bool was_tested(const struct design *d, const struct answer *a, const str
     return true;
 }
 
-/* Whether no row has harm or is undecided. */
-static bool is_complete(const struct design *searched)
+/* The mishaps that make a design undecided, whatever its cells say. */
+static enum gap gap_of_mishaps(uint8_t mishaps)
 {
-    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
-        if (searched->cell[row].kind >= CELL_UNDECIDED)
-            return false;
-    return true;
+    if (mishaps & MISHAP_TOO_MANY_TURNS)
+        return GAP_TOO_MANY_TURNS;
+    if (mishaps & MISHAP_ALIVE_FAILS)
+        return GAP_ALIVE_FAILS;
+    return mishaps & MISHAP_RACE ? GAP_RACE : GAP_NONE;
 }
 
-/* Decides the open requirements of these rules, after a finished search of `searched` that found no harm. */
+/* Whether the table of `searched` would show a violation of the rules that it looks for: every row is finished and has
+ * no harm, no run was misjudged, and faults have reached every step. */
+static bool is_conclusive(const struct design *searched, const struct answer *a)
+{
+    for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
+        if (searched->cell[row].kind == CELL_UNDECIDED || searched->cell[row].kind == CELL_HARM)
+            return false;
+    return gap_of_mishaps(a->reached.mishaps) == GAP_NONE && design_gap(searched) != GAP_AFTER_UNTIL;
+}
+
+/* The only function that makes a requirement hold. It decides the open requirements of the rules `wanted`, if the table
+ * of `searched` allows that. `d` is the design in which they must have been put to the test. */
 static void settle(const struct design *d, const struct design *searched, struct answer *a, uint64_t wanted)
 {
-    ASSERT(is_complete(searched));
+    if (!is_conclusive(searched, a))
+        return;
     const enum requirement_state intact = reduced_rows(searched) != 0 ? REQUIREMENT_NOT_BROKEN : REQUIREMENT_HOLDS;
     for (struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
         if (r->state == REQUIREMENT_UNDECIDED && r->wanted & wanted)
@@ -95,14 +111,15 @@ static void settle(const struct design *d, const struct design *searched, struct
 
 /* --- when it is broken ------------------------------------------------------------------------------------------- */
 
-/* Adds the findings of a table to the answer, by replaying them in `judged`. Returns true if a new requirement
- * broke. */
-static bool learn(struct answer *a, const struct design *searched, const struct design *judged)
+/* Adds to the answer what the table of `searched` has reached, and marks the requirements that its examples break. The
+ * examples are replayed in `replayed_in`. Returns true if a new requirement broke. */
+static bool learn(struct answer *a, const struct design *searched, const struct design *replayed_in)
 {
     bool any_new = false;
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++) {
         struct search_reach reached = searched->cell[row].search.reached;
-        if (row == ROW_SEVERAL) /* the first line of the answer is about single faults */
+        /* A verdict and its doubts are about single faults, so only these facts are taken from runs with several. */
+        if (row == ROW_SEVERAL)
             reached = (struct search_reach){.branches = reached.branches,
                                             .tested = reached.tested,
                                             .done = reached.done,
@@ -116,7 +133,7 @@ static bool learn(struct answer *a, const struct design *searched, const struct 
         if (a->arena.failed)
             return false;
         *kept = searched->cell[row];
-        any_new |= mark_broken(a, judged, row, kept);
+        any_new |= mark_broken(a, replayed_in, row, kept);
     }
     return any_new;
 }
@@ -136,6 +153,7 @@ static struct narrowing open_requirements(const struct answer *a, bool stated)
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++) {
         if (r->topic == TOPIC_LINE && r->state == REQUIREMENT_BROKEN && r->wanted & n.wanted)
             line_set_put(&n.without_lines, r->line, true);
+        /* Data and side effects share the bit of right-result, so wrong data would end a search for side effects. */
         if (r->topic == TOPIC_DATA && r->wanted & n.wanted && n.n_ignored < IGNORED_MAX)
             n.ignored[n.n_ignored++] = r->name;
     }
@@ -163,14 +181,13 @@ static void search_for_stated(const struct design *d, struct answer *a)
 {
     for (bool any_new = true; any_new;) {
         const struct narrowing open = open_requirements(a, true);
-        struct design *again = search_narrowed(d, d->o, &open);
-        if (again == NULL)
+        struct design *narrowed = search_narrowed(d, d->o, &open);
+        if (narrowed == NULL)
             return;
-        any_new = learn(a, again, again);
-        if (is_complete(again))
-            settle(d, again, a, open.wanted);
-        design_close(again);
-        free(again);
+        any_new = learn(a, narrowed, narrowed);
+        settle(d, narrowed, a, open.wanted);
+        design_close(narrowed);
+        free(narrowed);
     }
 }
 
@@ -182,12 +199,12 @@ static void search_for_effects_and_jobs(const struct design *d, struct answer *a
     o.work /= SHARE_DETAILS;
     if (d->polling == POLLING_OFTEN)
         o.work /= SHARE_OF_LIKELY_FAULTS;
-    struct design *again = search_narrowed(d, &o, &open);
-    if (again == NULL)
+    struct design *narrowed = search_narrowed(d, &o, &open);
+    if (narrowed == NULL)
         return;
-    (void)learn(a, again, d);
-    design_close(again);
-    free(again);
+    (void)learn(a, narrowed, d);
+    design_close(narrowed);
+    free(narrowed);
 }
 
 /* --- the bugs to fix --------------------------------------------------------------------------------------------- */
@@ -223,16 +240,6 @@ static void replay_bugs(const struct design *d, struct answer *a)
     a->bugs_seen |= a->bugs_replayed;
 }
 
-/* The mishaps that make a design undecided, whatever its cells say. */
-static enum gap gap_of_mishaps(uint8_t mishaps)
-{
-    if (mishaps & MISHAP_TOO_MANY_TURNS)
-        return GAP_TOO_MANY_TURNS;
-    if (mishaps & MISHAP_ALIVE_FAILS)
-        return GAP_ALIVE_FAILS;
-    return mishaps & MISHAP_RACE ? GAP_RACE : GAP_NONE;
-}
-
 static bool has_left_timings_open(const struct search_reach *reached)
 {
     return reached->unordered != 0 || reached->skips_phases || reached->open_starts != 0;
@@ -245,18 +252,18 @@ static void search_for_bugs(const struct design *d, struct answer *a)
     const struct narrowing bugs = {.wanted = a->bugs & design_harms(d, d->c) & ~stated_rules(d->c)};
     struct check_options o = *d->o;
     o.work /= SHARE_BUGS;
-    struct design *again = answer_bugs_left(a) != 0 ? NULL : search_narrowed(d, &o, &bugs);
-    if (again == NULL)
+    struct design *narrowed = answer_bugs_left(a) != 0 ? NULL : search_narrowed(d, &o, &bugs);
+    if (narrowed == NULL)
         return;
     a->bugs_searched = bugs.wanted;
-    (void)learn(a, again, d);
+    (void)learn(a, narrowed, d);
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
-        a->bug_runs += again->cell[row].harmless_runs + again->cell[row].sample.played;
-    const bool has_gap = design_gap(again) != GAP_NONE || gap_of_mishaps(a->reached.mishaps) != GAP_NONE;
-    if (is_complete(again) && !has_gap && !has_left_timings_open(&a->reached))
-        settle(again, again, a, bugs.wanted);
-    design_close(again);
-    free(again);
+        a->bug_runs += narrowed->cell[row].harmless_runs + narrowed->cell[row].sample.played;
+    /* "The bug is fixed" is said without doubts or caveats, so it needs more than settle() asks for. */
+    if (design_gap(narrowed) == GAP_NONE && !has_left_timings_open(&a->reached))
+        settle(narrowed, narrowed, a, bugs.wanted);
+    design_close(narrowed);
+    free(narrowed);
 }
 
 /* --- all of it --------------------------------------------------------------------------------------------------- */
@@ -300,8 +307,7 @@ static void decide(struct design *d, struct answer *a, bool is_shown)
     const enum gap by_mishap = gap_of_mishaps(a->reached.mishaps);
     if (by_mishap != GAP_NONE)
         d->cell[ROW_NONE].design.gap = by_mishap;
-    else if (is_complete(d) && design_gap(d) != GAP_AFTER_UNTIL)
-        settle(d, d, a, UINT64_MAX);
+    settle(d, d, a, UINT64_MAX);
     if (design_worst(d) != CELL_HARM)
         describe_harmless_design(d, a);
     else if (!design_has_error(d) && !d->quick)

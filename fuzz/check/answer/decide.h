@@ -9,7 +9,16 @@
  *
  * The search of a row stops at its first harm, and one harm must not hide another. So an unsafe design is searched
  * again for the requirements that are still open: for the stated ones to the end, and briefly for the bugs that it
- * should fix, for side effects and for jobs. A design without harm gets its doubts instead (doubts.h).
+ * should fix (ranking.h), for side effects and for jobs. A design without harm gets its doubts instead (doubts.h).
+ *
+ * Words (fuzz/check/check.h has more):
+ *
+ *     table      the results of a design's searches. It has a *row* for each kind of fault, whose result is a *cell*
+ *     open       still undecided
+ *     reduced    a search that tries each situation of a loop only once, and so proves nothing
+ *     narrowed   a copy of the design in which only some of the requirements count
+ *     gap        a reason why finding no harm proves nothing, such as that no takeover happened
+ *     mishap     a rare event that is noted beside a run. Some mean that a rule may have missed a violation
  */
 #ifndef FENCEPOST_FUZZ_CHECK_ANSWER_DECIDE_H
 #define FENCEPOST_FUZZ_CHECK_ANSWER_DECIDE_H

@@ -173,6 +173,10 @@ for command in run 'fuzz -j 1 -n 50' 'exhaust --faults 1' 'check -j 1'; do
     check "two updates that overlap are not judged by $command" 4 $command --strict a.fence
 done
 says 'two threads updated'
+race 'let my.x = 1\n  let my.y = 1' 'let my.x = 2\n  let my.y = 2\n  effect "mail"' 'always: expect a.my.x = a.my.y' \
+    'at end: expect effect "mail" once' 'may crash'
+check "nor does check say that such a line holds, after it has found other harm" 1 check -j 1 a.fence
+says 'undecided   always'
 with race 'rule r "r"' '  at end: expect a.my.x = a.my.y'
 check "their result is judged" 0 run --strict a.fence
 
