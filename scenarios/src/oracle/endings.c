@@ -271,8 +271,9 @@ static bool search_for_match(struct result_judge *j, const struct comparison *co
     }
     if (!all->incomplete[SERIAL_ALL])
         return false;
-    /* A sample proves nothing in any case, so it need not report what it could not afford to compare. */
-    return effort_is_low(j);
+    /* The list is incomplete, and may lack the match. That counts as no match, so the user is asked. Only a sample with
+     * low effort lets the ending pass, because it proves nothing anyway. */
+    return j->effort == EFFORT_SAMPLES && effort_is_low(j);
 }
 
 static bool search_fault_free_runs(struct result_judge *j, const struct comparison *comparison)

@@ -169,6 +169,8 @@ struct observer;
  * set of compared subjects has changed. */
 uint64_t observed_result_hash(const struct subjects *x, struct observer *o, struct result *scratch);
 struct result result_kept(struct arena *arena, const struct result *r);
+/* By place, then by value. memcmp() would give another order on a big-endian machine. */
+bool entry_is_higher(const struct result_entry *a, const struct result_entry *b);
 
 /* --- observe.c --- */
 

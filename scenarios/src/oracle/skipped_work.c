@@ -14,8 +14,6 @@
  *  1. Neither problem is harm: they are only notes beside a right result.
  *  2. The notes do not depend on the order in which the runs are judged, because several processes share a search.
  */
-#include <string.h>
-
 #include "model/program/graph.h"
 #include "model/tables/statement.h"
 #include "scenarios/src/oracle/result_part.h"
@@ -44,7 +42,7 @@ bool each_start_is_a_request(const struct compiled *c) { return c->confirmed >> 
  * that the order of the runs does not matter. */
 void add_skipped(struct endings *all, uint32_t skipped, const struct result_entry *example)
 {
-    const bool is_higher_example = memcmp(example, &all->skipped_example, sizeof *example) > 0;
+    const bool is_higher_example = entry_is_higher(example, &all->skipped_example);
     if (skipped > all->skipped[0] || (skipped == all->skipped[0] && is_higher_example))
         all->skipped_example = *example;
     uint32_t to_insert = skipped;
@@ -60,7 +58,8 @@ void add_skipped(struct endings *all, uint32_t skipped, const struct result_entr
 }
 
 /* Two workers of one cron job turn each other away on purpose. So work counts as missing only if the calm run does it,
- * or if the file says that each start is a request of its own. What a requirement demands is left to that. */
+ * or if the file says that each start is a request of its own. If a requirement demands the work, it reports the
+ * loss itself. */
 static bool is_missing_work(const struct result_judge *j, struct result_pair pair, uint32_t subject)
 {
     const struct value actual = pair.a, without_skips = pair.b, in_calm = result_value(&j->calm, pair.place);
@@ -103,8 +102,8 @@ static uint64_t locks_of_program(const struct result_judge *j, uint32_t client)
     return locks;
 }
 
-/* The order cannot matter if every program that takes the lock has this side effect with a stable key, because the key
- * deduplicates it. */
+/* Returns the subject of the side effect at pc if its order can matter, or else NONE32. It cannot if every program that
+ * takes the lock has this side effect with a stable key, because the key deduplicates it. */
 uint32_t result_late_subject(const struct result_judge *j, uint32_t pc)
 {
     const struct subjects *subjects = &j->subjects;

@@ -33,6 +33,14 @@ static int place_order(const struct result_place *a, const struct result_place *
     return (a->key > b->key) - (a->key < b->key);
 }
 
+bool entry_is_higher(const struct result_entry *a, const struct result_entry *b)
+{
+    const int order = place_order(&a->place, &b->place);
+    if (order != 0)
+        return order > 0;
+    return a->value.v != b->value.v ? a->value.v > b->value.v : a->value.tag > b->value.tag;
+}
+
 static inline struct value canonical(struct value value)
 {
     if (value.tag == TAG_NONE)
