@@ -328,10 +328,11 @@ struct blame blame_check_then_act(const struct run_facts *f)
     if (!has_failed(f))
         return NO_BLAME;
     for (uint32_t i = f->s->list.n; i > 0; i--) {
-        if (step_at(f->s, i)->first >= f->end || !is_unconditional_write(f, i) || is_under_lock(f, i))
+        if (step_at(f->s, i)->first >= f->end || !step_is(step_at(f->s, i)->k, WRITES_DATA))
             continue;
+        /* This comes first because it ends at the last round of a loop. The other tests may read the whole run. */
         const uint32_t check = check_before(f, i);
-        if (check != 0 && is_raced(f, check, i))
+        if (check != 0 && is_unconditional_write(f, i) && !is_under_lock(f, i) && is_raced(f, check, i))
             return blame_step(f, i);
     }
     const struct blame blame = blame_if_cured(f, GATE_ATOMIC_CLAIM, violating_step(f, INV_SINGLE_CLAIM));
