@@ -68,7 +68,7 @@ static bool reach_successors(const struct reach *reach, uint32_t pc)
         grew |= mark_reached(reach, successors.to[i]);
     /* Inside a step that a queue's protocol makes, handlers are normal control flow. */
     for (uint32_t i = step->handlers.first; i < step->handlers.first + step->handlers.n; i++)
-        if (reach->plan->handlers[i].code < step->step_end)
+        if (reach->plan->handlers[i].code < step->step_end) /* step_end is 0 in any other step */
             grew |= mark_reached(reach, reach->plan->handlers[i].code);
     return grew;
 }

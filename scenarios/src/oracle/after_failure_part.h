@@ -8,6 +8,9 @@
  *
  * If a normal step writes db/state too, it stays in. The constant "failed" is then noted as a *failure value*, which
  * the verdict reads as "not done". subjects_part.h defines the other words.
+ *
+ * To leave out too much is the dangerous error, because the comparison cannot see harm in what is left out. To leave
+ * out too little gives false alarms.
  */
 #ifndef FENCEPOST_SCENARIOS_AFTER_FAILURE_PART_H
 #define FENCEPOST_SCENARIOS_AFTER_FAILURE_PART_H

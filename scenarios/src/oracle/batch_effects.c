@@ -4,7 +4,7 @@
  *
  * A side effect without a key counts for its worker's job. But in `if left = 0: effect "batch done"`, it falls to
  * whichever job ends last, and the reference runs take the jobs in one order only. So if data decides which jobs have
- * an effect, only its total is compared.
+ * an effect, only its total is compared. That is the weaker check, so finding too many such effects can hide harm.
  *
  * What must stay true:
  *  1. An effect that the calm run has as often as there are jobs is still compared job by job.
@@ -53,7 +53,8 @@ static bool is_decided_by_data(const struct model_plan *plan, const struct instr
     if (claim == NULL)
         return false;
     for (const struct instr *step = claim; step < effect; step++) {
-        const bool guards_effect = step_is_if(step) && step->origin == 0 && effect < branches_of(plan, step).end;
+        const bool is_users_if = step_is_if(step) && step->origin == 0; /* any other origin is a line of a protocol */
+        const bool guards_effect = is_users_if && effect < branches_of(plan, step).end;
         if (guards_effect && !reads_job(plan, step, claim))
             return true;
     }

@@ -27,7 +27,8 @@
 
 /* --- excuses ------------------------------------------------------------------------------------------------------ */
 
-/* Returns `kind`, unless the missing work only waits. `slot` is the requirement at stake (model/plan/excuse.h). */
+/* Returns `kind`, unless the missing work only waits. excuse() returns whether `reason` covers the defect, and if so
+ * notes it for the report under `slot`, the rule or subject at stake. No reason covers DEFECT_LASTING. */
 static enum result_kind unless_only_waiting(struct result_judge *j, enum result_kind kind, enum outlook outlook,
                                             enum excuse reason, uint32_t slot, struct result_verdict *verdict)
 {
@@ -191,9 +192,11 @@ static enum result_kind judge_unmatched(struct result_judge *j, struct judged_ru
     if (after_loss != NULL) {
         const bool matches = matches_whole_reference(j, &j->got, every_reference(after_loss));
         if (!run.stopped_midway && lost_program_stopped_midway(j, run.sim)) {
+            /* Work that a lost replica has left between two changes is half done, as that of a worker would be. */
             run.stopped_midway = true;
             is_half_done_by_replica = matches;
         } else {
+            /* Steps that a lost replica could not take are excused. Other results are compared with `after_loss`. */
             if (matches) {
                 const bool is_excused = excuse_differences(j, nearest_reference(j, span), EXCUSE_LOST_REPLICA);
                 if (is_excused)
@@ -206,6 +209,7 @@ static enum result_kind judge_unmatched(struct result_judge *j, struct judged_ru
     verdict->each_is_possible |= is_half_done_by_replica;
 
     const bool too_often = something_happened_too_often(j, span);
+    /* Peers have no serial runs (peers.c), so no reference tells how many updates of their counters are due. */
     if (!too_often && differs_only_in(j, verdict->nearest, j->of_peers)) {
         const bool is_excused = excuse_differences(j, verdict->nearest, EXCUSE_PEERS);
         if (is_excused)

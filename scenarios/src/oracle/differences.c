@@ -2,12 +2,19 @@
  *
  * differences.c - compares a result with a list of reference results, place by place. It plays no runs.
  *
- * Example: a transfer moves 10 from x to y. Its references end with (x 0, y 10), which is whole, or with (x 0, y 0).
+ * Example: a transfer moves all 10 from x to y. Its references end with (x 0, y 10), which is whole, or (x 0, y 0).
  *
  *     the judged run   matches a whole one   each value is possible   something happened too often
  *     x 0, y 10        yes                   yes                      no
  *     x 0, y 0         no                    yes                      no
  *     x 0, y 20        no                    no                       yes
+ *
+ * A *place* is one value of a result, such as a key, a cell or the count of a side effect. A *subject* is a group of
+ * places, such as a column. A *reference* is the result of a serial run without faults; it is *whole* if no worker
+ * stopped between two changes of a round. j->calm is the result of the concurrent run without faults.
+ *
+ * A wrong "matches" or "is possible" is the dangerous error: it can hide harm. So can a wrong "not too often", because
+ * compare.c then goes on to look for an excuse. The opposite errors give false alarms.
  *
  * What must stay true:
  *  1. Only values_match() says whether a difference between two values counts.
@@ -22,15 +29,16 @@
 
 static bool same_value(struct value a, struct value b) { return a.tag == b.tag && a.v == b.v; }
 
-/* Whether only a failure handler writes this value there, as it may "failed". */
+/* Whether only a failure handler writes this value there, such as the status "failed". */
 static bool is_failure_value(const struct subjects *subjects, struct result_place place, struct value value)
 {
-    if (place.kind == PLACE_COUNT)
+    if (place.kind == PLACE_COUNT) /* it counts the rows that have some value, and that value is its key */
         value = (struct value){place.key, place.tag};
     for (uint32_t i = 0; i < subjects->failure_value.n; i++) {
         const struct result_entry *known = &subjects->failure_value.row[i];
         const bool same_type = known->value.tag == value.tag || (value_is_word(known->value) && value_is_word(value));
-        if (same_type && known->value.v == value.v && known->place.key == subject_of_place(subjects, place))
+        const int64_t its_subject = known->place.key; /* in this list, the key is the number of a subject */
+        if (same_type && known->value.v == value.v && its_subject == subject_of_place(subjects, place))
             return true;
     }
     return false;
@@ -77,6 +85,7 @@ bool value_is_possible(const struct result_judge *j, struct reference_span span,
     return pair.place.kind == PLACE_JOB; /* another worker may still take the job */
 }
 
+/* A number that repeated work can push too far, such as a balance or the count of a side effect. */
 static bool is_amount(const struct result_entry *entry)
 {
     const enum place_kind kind = entry->place.kind;
@@ -205,7 +214,8 @@ static void name_difference(const struct result_judge *j, struct reference_span 
             first = subject;
         if (is_first_impossible)
             verdict->each_is_possible = false;
-        /* A missing or extra row and its cells are one difference. */
+        /* A missing or extra row and its cells are one difference. Subjects are numbered keys first, then columns,
+         * and then, from `tables` on, the rows of tables, queues and side effects. */
         const bool is_cell_of_first = first >= subjects->tables && subject < subjects->tables &&
                                       owner == verdict->about;
         if (subject != first && !is_cell_of_first)

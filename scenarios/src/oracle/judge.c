@@ -8,6 +8,8 @@
  * Example: a worker writes a heartbeat every second, adds 10 to a balance, and logs an error `on failure`. Only the
  * balance is compared. So only that write is a change, and a crash after a heartbeat leaves nothing half done.
  *
+ * The *roles* of a step say whether it is a change, and whether one can follow it (model/plan/step_role.h).
+ *
  * What must stay true:
  *  1. The roles of the steps depend on what is left out, so they are computed again after more was left out.
  *  2. So do results. The calm result is read last, and references that were cached before are dropped.
@@ -168,6 +170,8 @@ static void find_failure_handlers(struct result_judge *j)
     const uint8_t *may_be_late = find_late_effects(&j->arena, subjects, NULL);
     if (ran == NULL || may_be_late == NULL || j->scope.workers > RESULT_WORKERS_MAX)
         return;
+    /* The serial runs are played only if some step needs them: a handler that may write, or an `if` that may skip the
+     * rest of a round's writes. may_be_late marks the side effects behind an `if` that checks a lease by the clock. */
     bool handler_may_write = false, may_skip_work = false;
     for (uint32_t pc = 0; pc < subjects->p->n_code; pc++) {
         const bool may_follow_failure = subjects->after_failure[pc] || may_be_late[pc];
@@ -187,26 +191,29 @@ static void find_failure_handlers(struct result_judge *j)
     }
 }
 
-/* `repeat every` keeps a run going only in a main program, and only if the file has `until`. */
+/* `repeat every` keeps a run going only in a main program, and only if the file has `until` and is written in version 2
+ * of the language or later. */
 static bool loops_keep_run_going(const struct model_plan *plan, uint32_t client)
 {
     const uint16_t thread = plan->clients[client].thread;
     const bool is_main = thread == plan->sim->processes[plan->sim->threads[thread].process].first_thread;
-    return is_main && plan->language >= 2 && plan->sim->horizon != NS_NEVER;
+    const bool has_until = plan->sim->horizon != NS_NEVER;
+    return is_main && plan->language >= 2 && has_until;
 }
 
 /* Whether a run could end while a periodic loop still makes changes. */
 static bool loops_change(const struct result_judge *j)
 {
     const struct model_plan *plan = &j->c->model;
-    if (plan->endless)
+    if (plan->endless) /* every main program repeats for ever, so the run lasts as long as it may */
         return false;
     for (uint32_t client = 0; client < plan->n_clients; client++) {
         if (plan->clients[client].keeps_for != NONE16 || loops_keep_run_going(plan, client))
             continue;
         for (uint32_t pc = plan->clients[client].code, end = program_end(plan, client); pc < end; pc++) {
             const struct instr *step = &plan->code[pc];
-            const bool ends_loop_of_user = step_is_periodic(step) && step->origin == 0;
+            const bool is_from_protocol = step->origin != 0; /* not written in the user's own program */
+            const bool ends_loop_of_user = step_is_periodic(step) && !is_from_protocol;
             if (ends_loop_of_user && j->subjects.roles[step->jump] & STEP_CHANGE_IN_ROUND)
                 return true;
         }
@@ -226,6 +233,7 @@ static void find_scope(struct result_judge *j)
             j->endless |= component;
         }
     }
+    /* An opaque plan has state that the simulator cannot see, such as that of nodes written in C. */
     const bool can_run_serially = !plan_is_opaque(&j->c->model) && scope->workers <= RESULT_WORKERS_MAX;
     scope->compares = can_run_serially && scope->has_places && scope->settles;
 }

@@ -5,7 +5,8 @@
  *
  * A replica's program is not a worker, so the usual reference runs let it finish. But no design can make a dead machine
  * take a step. So if no usual reference run has the result, the verdict also tries reference runs in which the lost
- * programs may stop early.
+ * programs may stop early. A program is *lost* if query_is_cut_off() holds: it is down or paused, or does not reach
+ * its servers. Any other program is a *survivor*.
  *
  * Example: the primary notes in a table that its standby has caught up. If it dies before that, the note is missing,
  * and that is excused. Three things are not excused:
@@ -28,8 +29,9 @@ uint64_t lost_replica_programs(const struct result_judge *j, struct sim *sim)
         const uint16_t process = process_of_client(plan, client);
         if (plan->clients[client].keeps_for != NONE16 || !is_replica_or_its_programs(plan, process))
             continue;
-        const bool makes_changes = j->subjects.roles[plan->clients[client].code] & STEP_CHANGE_AHEAD;
-        if (makes_changes && query_is_cut_off(sim, client))
+        const uint32_t first_step = plan->clients[client].code;
+        const bool can_reach_a_change = j->subjects.roles[first_step] & STEP_CHANGE_AHEAD;
+        if (can_reach_a_change && query_is_cut_off(sim, client))
             lost |= process_bit(process);
     }
     return lost & j->judged;
@@ -65,7 +67,9 @@ static bool writes_a_difference(const struct result_judge *j, uint32_t pc, const
     return false;
 }
 
-/* A statement counts as the commit of its transaction, which is before `end`, or as the script above it. */
+/* The step at which the write at `pc` takes effect, because reference runs note only such steps. In a transaction that
+ * is the commit, which is before `end`. In a `script` block it is the first line, which sends the whole script to the
+ * server. Any other write takes effect by itself. */
 static uint32_t step_that_commits(const struct result_judge *j, uint32_t pc, uint32_t end)
 {
     const struct model_plan *plan = &j->c->model;
@@ -77,6 +81,16 @@ static uint32_t step_that_commits(const struct result_judge *j, uint32_t pc, uin
     return pc;
 }
 
+/* Steps have the same *kind* if they write the same subjects. Reference runs do not note each step that is taken, only
+ * the kinds of those that survivors take. */
+static bool reference_runs_take(const struct result_judge *j, const struct references *all, uint32_t pc)
+{
+    return all->kinds_of_others >> j->step_kind[pc] & 1;
+}
+
+/* True denies the excuse. If the reference runs take a step of the same kind, they already show what it does. Any other
+ * step of a survivor counts, even if the survivor can no longer reach it: a needless "yes" is a false alarm, but a
+ * wrong "no" hides harm. */
 bool survivor_could_repair(const struct result_judge *j, struct sim *sim, const struct references *all,
                            const struct result *nearest)
 {
@@ -86,11 +100,7 @@ bool survivor_could_repair(const struct result_judge *j, struct sim *sim, const 
             continue;
         const uint32_t end = program_end(plan, client);
         for (uint32_t pc = plan->clients[client].code; pc < end; pc++) {
-            if (!writes_a_difference(j, pc, nearest))
-                continue;
-            const uint8_t kind = j->step_kind[step_that_commits(j, pc, end)];
-            const bool is_in_reference_runs = all->kinds_of_others >> kind & 1;
-            if (!is_in_reference_runs)
+            if (writes_a_difference(j, pc, nearest) && !reference_runs_take(j, all, step_that_commits(j, pc, end)))
                 return true;
         }
     }

@@ -1,10 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
- * observe.c - single-steps a run, to see when a program makes a change or ends a round. result_part.h defines the
- * words.
+ * observe.c - single-steps a run, to see when a program makes a *change* (a write or a side effect), or ends a *round*
+ * (one pass through a loop).
  *
  * The observer compares each client's instruction before and after an event. Example: a client was at a `write`, which
  * is instruction 7. If it is now at 8, the write has succeeded. If it is anywhere else, the write has failed.
+ * This relies on each event moving a client by at most one instruction.
+ *
+ * observer_step() reports in these fields of `struct observer`, which is in result_part.h:
+ *
+ *     client, pc      who has just left a change or the end of a round, also by an error or a crash
+ *     succeeded       it has left that step the usual way. serial.c counts a failed change only if the data changed
+ *     done_by, done   who has just finished any step with success. two_leaders.c sees from this who still works
+ *     served          the locks that were obtained. It only grows: stuck.c and two_leaders.c clear it before a probe
  *
  * What must stay true:
  *  1. What an event did is in `struct observer` only until the next event.
@@ -52,7 +60,7 @@ bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
 void observer_reset(struct observer *o)
 {
     o->r->idling = IDLE_SKIPPED;
-    o->r->looks_ahead = true;
+    o->r->looks_ahead = true; /* the deadlines of the file's own rules do not count */
     run_begin(o->r, &(struct run_options){0});
     observer_moved(o);
 }
@@ -85,13 +93,15 @@ static uint64_t locks_obtained(const struct observer *o, uint16_t client, uint32
     return obtained;
 }
 
-/* The client has just moved from one instruction to another. */
+/* The client has just moved from one instruction to another. If it has left a change or the end of a round, `client`,
+ * `pc` and `succeeded` say so. If it has finished any step with success, `done_by` and `done` say so. */
 static void note_move(struct observer *o, uint16_t client, uint32_t from, uint32_t to)
 {
     const struct model_plan *plan = &o->r->model;
     const struct instr *step = &plan->code[from];
-    const bool is_just_behind = to == (uint32_t)(step_parts_end(plan, step) - plan->code);
-    if (is_just_behind) {
+    /* The next step is at from + 1, except that a script is followed by the steps inside it. */
+    const bool is_at_next_step = to == (uint32_t)(step_parts_end(plan, step) - plan->code);
+    if (is_at_next_step) {
         o->served |= locks_obtained(o, client, from);
         o->done_by = client;
         o->done = from;
@@ -100,7 +110,7 @@ static void note_move(struct observer *o, uint16_t client, uint32_t from, uint32
         const bool begins_next_round = to == step->jump;
         o->client = client;
         o->pc = from;
-        o->succeeded = o->roles[from] & STEP_CHANGES ? is_just_behind : begins_next_round;
+        o->succeeded = o->roles[from] & STEP_CHANGES ? is_at_next_step : begins_next_round;
     }
 }
 
@@ -114,6 +124,7 @@ static void note_moves(struct observer *o)
     }
 }
 
+/* Plays one event. False: none is due by `until`, or the run has ended with an error or at a limit (o->broken). */
 bool observer_step(struct observer *o, ns until)
 {
     struct run *run = o->r;
@@ -122,7 +133,8 @@ bool observer_step(struct observer *o, ns until)
         return false;
     run->lasts_until = until;
     sim_end_at(run->sim, until);
-    if (sim_steps(run->sim) >= run->idler.from)
+    const bool is_time_to_look_for_idling = sim_steps(run->sim) >= run->idler.from;
+    if (is_time_to_look_for_idling) /* this may skip rounds of polls and renewals that change nothing */
         (void)idle_look(&run->idler, &run, 1, IDLE_SKIPPED, run->awaited);
     o->events++;
     const bool has_played = run_event(run);

@@ -2,6 +2,11 @@
  *
  * observe_part.h - how far a probe plays. Programs may loop for ever, so each probe is bounded both in simulated time
  * and in events.
+ *
+ * A *probe* is a run that the oracle plays itself, through a `struct observer`. A *client* is a thread that runs a
+ * program, and a *worker* is a node whose program asks for a lock or changes data. After j->scope.settle without a
+ * change, none is to come. j->asks_of_step[pc], which an observer has as `asks`, holds the locks that an instruction
+ * asks for, one bit each.
  */
 #ifndef FENCEPOST_SCENARIOS_OBSERVE_PART_H
 #define FENCEPOST_SCENARIOS_OBSERVE_PART_H
@@ -30,7 +35,7 @@ static inline bool observer_next(struct observer *observer, struct play_limit li
     return observer_step(observer, limit.until);
 }
 
-/* Whether the last event has finished a step that writes data or has a side effect. */
+/* Whether the last event has ended a step that writes data or has a side effect, with success or not. */
 static inline bool observer_saw_change(const struct observer *observer)
 {
     return observer->client != NONE16 && observer->roles[observer->pc] & STEP_CHANGES;

@@ -8,7 +8,12 @@
  * differ, and the violation would stand.
  *
  * This concerns the rules with WITH_ONLY_RESULT: no-stale-write, no-lost-update, owner-completes, final-stays-final and
- * token-order. While a fault lasts or work is left, only the overwritten places must have their final values.
+ * token-order. A key or cell is *overwritten* if a stale write or a lost update has happened in it. While a fault lasts
+ * or work is left, only the overwritten places must have their final values.
+ *
+ * A *result* is the final data of a run, as a list of places with their values. Data may be *left out* of results:
+ * subjects.left_out[] is LEFT_IN if it is compared, and else the reason, such as LEFT_VARIES for a time or a token. An
+ * excuse that is too wide hides harm, while one that is too narrow only gives a false alarm.
  *
  * What must stay true:
  *  1. Nothing is excused if the damage could lie in data that no result shows, or that never stops changing.
@@ -28,6 +33,7 @@ static bool sets_computed_value(const struct model_plan *plan, const struct inst
     const struct table_plan *table = &plan->tables[update->table];
     for (uint32_t column = 0; column < table->columns; column++) {
         const uint32_t expr = statement_sets(plan, update, column);
+        /* A column has a meaning if it is the owner, token, end of lease or state of the job. */
         const bool is_bookkeeping = column_has_meaning(table, column) && column != table->state;
         if (expr != NONE32 && !is_bookkeeping && !expr_is_constant(plan, expr))
             return true;
@@ -41,7 +47,8 @@ static bool jobs_end_alike(const struct model_plan *plan, uint32_t table)
 {
     for (uint32_t pc = 0; pc < plan->n_code; pc++) {
         const struct instr *step = &plan->code[pc];
-        const bool is_update_of_user = step->op == OP_UPDATE && step->table == table && step->origin == 0;
+        const bool is_from_protocol = step->origin != 0; /* not written in the user's own program */
+        const bool is_update_of_user = step->op == OP_UPDATE && step->table == table && !is_from_protocol;
         if (is_update_of_user && sets_computed_value(plan, step) && !statement_claims(plan, step))
             return false;
     }
@@ -85,11 +92,13 @@ static bool results_hide_cell(const struct subjects *subjects, uint32_t row, uin
         return true;
     if (subjects->ignored_row[row] || subjects->ignored_cell[cell_at(plan, row, column)])
         return true;
+    /* A column of a lock or queue that is neither the user's data nor its owner, token, end of lease or state. */
     if (!column_is_data(&plan->roster, table, column) && !column_has_meaning(table, column))
         return true;
     return table->expiry != 0 && subjects->left_out[subject] == LEFT_IN; /* no result shows what an expired row held */
 }
 
+/* left_out_data numbers its places as query_overwritten() does: first the registers, then the cells. */
 void prepare_excusable_rules(struct result_judge *j)
 {
     const struct model_plan *plan = j->subjects.p;
@@ -120,7 +129,9 @@ rule_set broken_excusable_rules(struct sim *sim)
     return broken;
 }
 
-/* For a place in a table, it is enough that its column was overwritten in any row. */
+/* place.index is the register of a PLACE_KEY, and else the table. A place in a table names its row by the value of its
+ * key, and not by the slot that query_overwritten() needs. So it is enough that its column was overwritten in any row.
+ * PLACE_ROW and PLACE_ROWS say which rows exist, so for them any column counts. */
 static bool was_overwritten(const struct model_plan *plan, struct sim *sim, struct result_place place)
 {
     if (place.kind == PLACE_KEY)
@@ -220,8 +231,9 @@ static bool has_only_result(const struct result_judge *j, struct sim *sim, const
     return true;
 }
 
-/* A bit for each start that the orders may leave out. A start whose write got no answer may have been overwritten, so
- * that is allowed only if token-order alone broke. */
+/* A bit for each start that the orders may leave out. Suppose that a's write got no answer, and b then overwrote it
+ * from a stale read. The orders without a have just that result, and would excuse the lost update. So starts are left
+ * out only if token-order is the only rule that broke, because then nothing was overwritten. */
 static uint32_t omissible_starts(const struct start_set *starts, rule_set broken)
 {
     if (broken != RULE_BIT(INV_TOKEN_ORDER))
@@ -241,6 +253,7 @@ rule_set excuse_broken_rules(struct result_judge *j, const struct judged_run *ru
         return 0;
     const uint32_t omissible = omissible_starts(&run->starts, broken);
     bool is_benign = false;
+    /* Tries each subset of the omissible starts, beginning with the empty one. */
     for (uint32_t omitted = 0; omitted <= omissible && !is_benign; omitted++) {
         if (omitted & ~omissible)
             continue;
@@ -249,6 +262,7 @@ rule_set excuse_broken_rules(struct result_judge *j, const struct judged_run *ru
     }
     if (!is_benign)
         return 0;
+    /* excuse() says whether this excuse covers such a defect. If so, it also notes that, for the answer to name it. */
     for (rule_set left = rules; left != 0; left &= left - 1)
         if (!excuse(j->excused, EXCUSE_ONLY_RESULT, DEFECT_UNHARMFUL, for_rule((enum invariant)lowest_bit(left))))
             return 0;
@@ -291,7 +305,8 @@ static bool all_workers_ran_once(const struct result_judge *j, struct sim *sim)
 }
 
 /* The calm result stands in for the references. A late write may be harmless if it left the calm value. A different
- * number may still be a correct sum, unless the workers did the same work as in the calm run. */
+ * number may still be a correct sum, unless the workers did the same work as in the calm run. The rules that this
+ * returns become the verdict's `unproved`: they are undecided, and not excused. */
 rule_set guess_excused_rules(const struct result_judge *j, struct sim *sim)
 {
     if (overwrote_left_out_data(j, sim))

@@ -118,7 +118,7 @@ bool step_can_write(const struct model_plan *plan, uint32_t pc, uint32_t subject
     const bool has_computed_key = subject < plan->n_registers && step->name_expr != NONE32;
     if (!has_computed_key)
         return true;
-    if (plan->registers[subject].lone)
+    if (plan->registers[subject].lone) /* it is named by its store alone, and has no key */
         return false;
     const struct expr_op *key_expr = &plan->exprs[step->name_expr];
     const bool key_is_me = key_expr[0].code == EX_ME && key_expr[1].code == EX_END;

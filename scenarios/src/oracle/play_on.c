@@ -214,6 +214,11 @@ static bool operator_would_restart(const struct result_judge *j, struct sim *sim
     return !is_one_off;
 }
 
+/* Whom a remedy restarts:
+ *
+ *     REMEDY_END_OUTAGE       the processes that are down, if an operator would restart them
+ *     REMEDY_START_CLAIMERS   those, and the workers that claim jobs and have ended
+ *     REMEDY_START_PARTNERS   only the workers that may have given up because the search started another one late */
 static bool remedy_restarts(const struct result_judge *j, struct sim *sim, uint16_t process, enum remedy how)
 {
     if (how == REMEDY_START_PARTNERS)
@@ -235,7 +240,7 @@ static bool play_with_remedy(struct result_judge *j, struct observer *copy, enum
     for (uint16_t process = 0; process < (uint16_t)j->c->sim.n_processes; process++) {
         if (!remedy_restarts(j, sim, process, how))
             continue;
-        sim_switch_off(sim, process, NS_NEVER, 0);
+        sim_switch_off(sim, process, NS_NEVER, 0); /* it may still be up */
         sim_restart(sim, process, 0);
     }
     observer_moved(copy);
@@ -247,6 +252,9 @@ bool recover(struct result_judge *j, struct observer *copy, enum remedy how)
     return play_with_remedy(j, copy, how, NULL);
 }
 
+/* Whether a false `at end` line comes true in a copy that goes on, with this remedy if it needs one. With REMEDY_NONE
+ * nothing restarts, and the copy goes on at least as long as the search has delayed a start. If a copy meets a limit,
+ * this returns true, and has_unknown_line makes the run's verdict "not compared". */
 bool result_line_comes_true(struct result_judge *j, struct sim *sim, const struct own_line *line, enum remedy how)
 {
     struct observer *copy = &j->later;

@@ -83,7 +83,7 @@ static void watch_changes(struct result_judge *j, ns duration, struct history *h
         for (uint32_t i = 0, k = 0; result_next_pair(before, after, &i, &k, &pair);)
             if (result_pair_differs(&pair))
                 note_change(&histories[subject_of_place(&j->subjects, pair.place)], pair.place, pair.b, sim_now(sim));
-        idle_look_later(&plain->r->idler, sim);
+        idle_look_later(&plain->r->idler, sim); /* the run is not idle, so put off the next try to fast-forward it */
         struct result *spare = before;
         before = after;
         after = spare;
@@ -137,8 +137,8 @@ static void find_endless_in_run(struct result_judge *j, uint32_t workers, struct
     memset(histories, 0, subjects->n * sizeof *histories);
     start_workers(j, workers);
 
-    /* A keepalive timer may be hours long. Only a fault starts it, so it is enough that the data settles within the
-     * other timers. */
+    /* A keepalive timer may be hours long (far_keepalive). Only a fault starts it, so it is enough that the data
+     * settles within the time that the other timers need (near_recovery). */
     const bool has_far_keepalive = j->flow->far_keepalive != 0 && j->flow->near_recovery < j->flow->far_keepalive;
     if (has_far_keepalive) {
         watch_changes(j, PROBE_SETTLES * j->flow->near_recovery, histories);
@@ -247,7 +247,8 @@ void probe_calm(struct result_judge *j)
     find_demanded(j, sim);
 
     const bool has_settled = settle(j, result);
-    j->scope.settles = has_settled || sim_fail_code(sim) != 0;
+    const bool ended_with_error = sim_fail_code(sim) != 0;
+    j->scope.settles = has_settled || ended_with_error;
     j->calm = result_kept(&j->arena, result);
     for (uint16_t job = 0; job < (uint16_t)j->c->model.n_jobs; job++)
         j->dead_in_calm[job] = query_job(sim, job, JOB_DEAD, NONE16);

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * recovery.c - tells work that is only delayed from work that is lost. verdict_part.h defines the words.
+ * recovery.c - tells work that is only delayed from work that is lost. result_part.h and verdict_part.h define the
+ * words.
  *
  * No design gets its jobs done while its database is down. But that is an excuse only if the work gets done once the
  * outage ends. So we end it in a copy of the run (play_on.c), and compare the copy's result with the references.
@@ -41,7 +42,7 @@ bool is_in_outage(const struct result_judge *j, const struct judged_run *run)
     return run->fault_lasts || waits_for_restart(j, run) || components_without_service(j, run->sim) != 0;
 }
 
-/* A worker may take only one job in each start. So those that claim jobs start again as long as that closes some. */
+/* Some workers take only one job in each start. So those that claim jobs start again as long as that closes some. */
 enum outlook play_recovery(struct result_judge *j, struct sim *sim)
 {
     if (!copy_run(j, sim, &j->later))

@@ -22,7 +22,10 @@
  *                    jobs, a queue, or a side effect. `left_out[subject] == LEFT_IN` means that it is compared
  *     client         a thread that runs a program. One with `keeps_for != NONE16` only renews another's lease
  *     change, round  a step that writes data or has a side effect; one pass of a loop (model/plan/step_role.h)
- *     worker         a node whose program asks for a lock or makes a change
+ *     worker         a node whose program asks for a lock or makes a change: see j->is_worker. The function
+ *                    is_worker() is wider, and accepts any node with a program that is no part of a server
+ *     service        a worker that is meant to run for ever: it claims jobs, restarts itself, or never ends. Any other
+ *                    worker is a one-off request. This is flow->is_service; plan->services are parts of servers
  *     start          one execution of a worker's program. A restart is a new start
  *     reference run  a serial run. It is *whole* if no start stopped in the middle of a round
  *     calm run       the run without faults in which the workers run concurrently
@@ -30,6 +33,11 @@
  *     probe          a run that the oracle plays or continues itself, to see what would happen
  *     requirement    an `always` expectation, or a line of one of the file's own rules
  *     component      a part of the system that shares nothing with the rest (model/program/components.h)
+ *     to excuse      to let a defect pass for a listed reason, such as an outage. excuse() returns whether the reason
+ *                    covers the defect, and if so notes it for the report (model/plan/excuse.h)
+ *
+ * The dangerous error is to accept too much. Each subject that is left out, each further reference run and each excuse
+ * can make an unsafe design count as SAFE. The opposite error is a false alarm. "Not compared" leaves a run undecided.
  *
  * Files:
  *     judge.c          builds the oracle of a case; begin with prepare()
@@ -78,16 +86,15 @@
 
 /* --- subjects.c, taint.c, batch_effects.c --- */
 
-/* result.h explains the traits that are fields of `struct subject`. */
 enum subject_trait {
-    TRAIT_KEYS_VARY = 1, /* of a table or an effect: its keys differ from run to run */
-    TRAIT_GROWS = 2,
-    TRAIT_REPEATS = 4, /* a worker that restarts has this effect, or changes this value, again */
-    TRAIT_DECIDED = 8,
-    TRAIT_STATED = 16,
-    TRAIT_BOUNDED = 32, /* a requirement of the file forbids what such a restart does */
-    TRAIT_UNWATCHED = 64,
-    TRAIT_MARKED = 128 /* a temporary mark for the subjects that a line reads (stated.c) */
+    TRAIT_KEYS_VARY = 1,  /* of a table or an effect: its keys differ from run to run, so only totals are compared */
+    TRAIT_GROWS = 2,      /* it never settles, and its numbers keep leaving their earlier range */
+    TRAIT_REPEATS = 4,    /* a worker that restarts has this effect, or changes this value, again */
+    TRAIT_DECIDED = 8,    /* an `at end` line says which of its values are right */
+    TRAIT_STATED = 16,    /* a requirement of the file reads it */
+    TRAIT_BOUNDED = 32,   /* a requirement of the file forbids what such a restart does */
+    TRAIT_UNWATCHED = 64, /* peers share it, and no requirement is about it */
+    TRAIT_MARKED = 128    /* a temporary mark for the subjects that a line reads (stated.c) */
 };
 
 struct subjects {
@@ -330,7 +337,8 @@ void deadlock_prepare(struct result_judge *j);
 bool deadlock_is_suspected(struct result_judge *j, struct sim *s);
 /* Continues o, a copy of a run for which deadlock_is_suspected() was true. Fills v if there is a deadlock. */
 enum deadlock deadlock_probe(struct result_judge *j, struct observer *o, struct result_verdict *v);
-ns time_to_recover(const struct result_judge *j, struct sim *s); /* stuck.c */
+/* How long the leases, timeouts and retries of a run may need to take effect after a fault (stuck.c). */
+ns time_to_recover(const struct result_judge *j, struct sim *s);
 
 /* --- two_leaders.c --- */
 

@@ -4,6 +4,11 @@
  *
  * find_own_roles() first marks what each step is by itself, such as a change or the end of a round. Then each step
  * inherits "a change follows" from its successors, until nothing is added.
+ *
+ * Of an instruction, `origin` is not 0 if it comes from a protocol and not from the user. `step_end` is not 0 if it is
+ * one of those that a queue step of the user's expands to, and is the same for all of them. STEP_IN_SECTION marks the
+ * steps that implement a custom lock (`to acquire`, `to renew`, `to release`). An expression is postfix code that ends
+ * with EX_END. In a statement, EX_CAPTURE is a value that the client computes and sends along.
  */
 #include "scenarios/src/oracle/roles_part.h"
 
@@ -69,7 +74,8 @@ static bool sets_timestamp(const struct subjects *subjects, const struct instr *
 
 /* Recognises `set at t where at < t`, where t is a clock's reading. Such a write is refused only if the row has a newer
  * value. So it counts as done, and some serial order must explain the result. A wrong clock can give a result that no
- * order does. */
+ * order does. If the `where` has further conditions, a refusal by one of those counts as done too. That can give a
+ * false alarm, but cannot hide harm. */
 static bool last_write_wins(const struct subjects *subjects, const struct instr *step)
 {
     const struct model_plan *plan = subjects->p;
@@ -129,6 +135,8 @@ static uint16_t branch_that_gives_up(const struct subjects *subjects, uint32_t p
     return subjects->ran[pc] & taken ? 0 : branch;
 }
 
+/* A round ends at the jump back of a loop, or at an `exit for` that is reached without a failure: that restarts the
+ * program. */
 static bool ends_round(const struct subjects *subjects, uint32_t pc)
 {
     const struct instr *step = &subjects->p->code[pc];

@@ -9,7 +9,14 @@
  *     work 1s          a change follows in this round, so a worker that stops here has left its work half done
  *     write db/b 1     a change
  *
- * subjects_part.h defines the other words.
+ * STEP_CHANGE_IN_ROUND and STEP_CHANGE_AHEAD say those two things, and a change has both. Of the other roles:
+ *
+ *     STEP_LAST_WRITE_WINS   a refusal of this write is no failure
+ *     STEP_COMPENSATES       only a failure leads to this write or side effect
+ *     STEP_GIVES_UP_IF_...   this branch of an `if` skips the rest of the round's work, and no serial run takes it
+ *
+ * A *subject* is a key, column, table, queue or side effect. A *serial run* has no faults, and its workers run one
+ * after another. subjects_part.h defines the other words.
  */
 #ifndef FENCEPOST_SCENARIOS_ROLES_PART_H
 #define FENCEPOST_SCENARIOS_ROLES_PART_H

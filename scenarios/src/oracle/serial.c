@@ -24,6 +24,12 @@
  * may succeed. So if a write fails, the search is repeated without the nodes that only promote and demote replicas
  * (*operators*), and without the threads that only give a job back (*watchdogs*).
  *
+ * The *lost programs* (references.lost) are programs of replicas that a fault has stopped or cut off in the judged run.
+ * The search also switches them off: at the start, and after each of their changes of the result.
+ *
+ * One reference too many is the dangerous error: a harmful run with that result then counts as right. A missing one
+ * makes a right result look wrong.
+ *
  * What must stay true:
  *  A. A run of SERIAL_ALL is no reference if some step has both succeeded and changed the result more often than in any
  *     run of SERIAL_WHOLE. This tells "charged twice" from "stopped before the second write".
@@ -52,11 +58,17 @@ enum phase { PHASE_WAITING, PHASE_RUNNING, PHASE_SUSPENDED, PHASE_OVER };
 
 struct start_state {
     uint8_t phase;
-    uint8_t unseen_changes; /* since its last change of the result */
-    uint16_t suspended;     /* in PHASE_SUSPENDED: the thread */
-    uint32_t rounds;        /* finished rounds that changed the result, of loops that keep variables */
-    uint32_t behind_change; /* 1 + the step that last changed the result in the round under way; 0: none has */
+    uint8_t unseen_changes;   /* since its last change of the result */
+    uint16_t suspended;       /* in PHASE_SUSPENDED: the thread */
+    uint32_t rounds;          /* finished rounds that changed the result, of loops that keep variables */
+    uint32_t pc_after_change; /* 1 + the step that last changed the result in the round under way; 0: none has */
 };
+
+/* Whether the start's last change of the result in the round under way was at the instruction pc, or at a later one. */
+static inline bool last_change_is_from(const struct start_state *start, uint32_t pc)
+{
+    return start->pc_after_change > pc;
+}
 
 /* The scheduler's state on one branch of the search, beside the simulator's. Each alternative gets a copy. */
 struct branch {
@@ -104,6 +116,7 @@ static uint32_t start_of(const struct search *search, const struct branch *branc
     return NONE32;
 }
 
+/* Whether the process was given a lock, job or row, and has not given it back. Its lease may be over. */
 static bool holds_something(const struct search *search, uint16_t process)
 {
     const struct model_plan *plan = plan_in(search);
@@ -170,10 +183,11 @@ static void restore(struct search *search, const void *snapshot)
     observer_moved(search->run);
 }
 
-/* Where a choice is made. This is part of a state's key, because each place has other alternatives. After choice 2, it
- * is the number of the suspended start. */
+/* Where a choice is made. This is part of a state's key, because each place has other alternatives. The four kinds
+ * of values do not overlap. */
 #define WHEN_SETTLED NONE16
 #define WHEN_ALL_WAIT NONE32
+static uint32_t when_suspended(uint32_t start) { return start; }
 static uint32_t when_round_ends(uint32_t pc, uint32_t start) { return WHEN_SETTLED + 1 + pc * STARTS_MAX + start; }
 
 /* What the future of a start depends on, apart from the data. One that can change nothing more has no future. */
@@ -460,8 +474,8 @@ static bool may_take_down(const struct search *search, const struct branch *bran
     return is_pinged || query_starts(sim_in(search), process).goes_on || holds_something(search, process);
 }
 
-/* Tries each start as the next to run. `when` is WHEN_SETTLED, WHEN_ALL_WAIT, or the start that has just been
- * suspended. In a settled run, it also tries to take each worker down. */
+/* Tries each start as the next to run. `when` is WHEN_SETTLED, WHEN_ALL_WAIT or when_suspended(). In a settled run, it
+ * also tries to take each worker down. */
 static void try_each_start(struct search *search, const struct branch *branch, uint32_t when)
 {
     check_limits(search, branch);
@@ -474,7 +488,7 @@ static void try_each_start(struct search *search, const struct branch *branch, u
     if (snapshot == NULL)
         return;
     for (uint32_t i = 0; i < search->out->starts.n; i++) {
-        const bool was_just_suspended = i == when;
+        const bool was_just_suspended = when == when_suspended(i);
         if (!was_just_suspended && may_begin_or_resume(search, branch, i)) {
             begin_or_resume(search, *branch, i);
             restore(search, snapshot);
@@ -497,7 +511,7 @@ static bool is_polling(const struct search *search, const struct start_state *st
     if (!(search->run->roles[pc] & STEP_POLLS))
         return false;
     const uint32_t loop_end = loop_around(plan_in(search), pc);
-    return loop_end != NONE32 && start->behind_change <= plan_in(search)->code[loop_end].jump;
+    return loop_end != NONE32 && !last_change_is_from(start, plan_in(search)->code[loop_end].jump);
 }
 
 /* Whether all running starts with a change ahead are blocked or polling. A start that is about to get its lock is not:
@@ -567,7 +581,7 @@ static void try_suspending(struct search *search, struct branch branch, uint32_t
     const ns lag = time_to_replicate(plan_in(search)), until = observer_later(search->run, lag);
     for (bool has_more = lag > 0; has_more;)
         has_more = observer_step(search->run, until);
-    try_each_start(search, &branch, i);
+    try_each_start(search, &branch, when_suspended(i));
     restore(search, snapshot);
     free(snapshot);
 }
@@ -713,7 +727,8 @@ static enum progress after_change(struct search *search, struct branch *branch, 
         branch->counts.done[kind]++;
     if (result_changed && branch->counts.changed[kind] < UINT16_MAX)
         branch->counts.changed[kind]++;
-    if (!(search->out->lost & process_bit(process)))
+    const bool is_lost_program = search->out->lost & process_bit(process);
+    if (!is_lost_program)
         search->out->kinds_of_others |= UINT64_C(1) << kind;
     else if (result_changed)
         try_without(search, branch, process);
@@ -727,7 +742,7 @@ static enum progress after_change(struct search *search, struct branch *branch, 
         return BRANCH_GOES_ON;
     struct start_state *start = &branch->start[i];
     if (result_changed) {
-        start->behind_change = pc + 1;
+        start->pc_after_change = pc + 1;
         start->unseen_changes = 0;
     } else if (start->unseen_changes < UNSEEN_CHANGES_MAX) {
         start->unseen_changes++;
@@ -765,10 +780,10 @@ static enum progress after_round(struct search *search, struct branch *branch, u
         return BRANCH_GOES_ON;
     struct start_state *start = &branch->start[i];
     const uint32_t loop_begin = plan_in(search)->code[loop_end].jump;
-    const bool round_changed_result = start->behind_change > loop_begin && start->behind_change <= loop_end;
+    const bool round_changed_result = last_change_is_from(start, loop_begin) && !last_change_is_from(start, loop_end);
     if (!round_changed_result)
         return BRANCH_GOES_ON;
-    start->behind_change = 0;
+    start->pc_after_change = 0;
     if (loop_has_memory(search->j, loop_end))
         start->rounds++;
     const bool is_new = visit(search, branch, when_round_ends(loop_end, i));
@@ -848,9 +863,10 @@ static ns deadline_for_next_start(const struct search *search)
         const struct table_plan *table = &plan->tables[i];
         if (!plain_rows_expire(table))
             continue;
+        const uint32_t expiry_column = table->expiry - 1U;
         const ns now = thread_clock(sim_in(search), plan->services[table->service].thread, CLOCK_WALL);
         for (uint32_t row = table->first_row; row < (uint32_t)table->first_row + table->rows; row++) {
-            const struct value expiry = query_cell(sim_in(search), cell_at(plan, row, table->expiry - 1U));
+            const struct value expiry = query_cell(sim_in(search), cell_at(plan, row, expiry_column));
             if (expiry.tag == TAG_NS && expiry.v > now && expiry.v - now < shortest_life)
                 shortest_life = expiry.v - now;
         }
@@ -903,6 +919,7 @@ static void play(struct search *search, struct branch branch)
                 try_refusal(search, &branch, i);
         }
 
+        /* The run counts as settled if no event is due by `settled_at` or `deadline`, or after QUIET_EVENTS. */
         if (!avoids_expiry || !workers_have_ended(search))
             deadline = NS_NEVER;
         else if (deadline == NS_NEVER)
@@ -990,7 +1007,7 @@ void enumerate_references(struct result_judge *j, struct references *out, enum s
     search->last_event = j->plain.events + budget;
 
     observer_reset(search->run);
-    if (!plan_is_opaque(&j->c->model))
+    if (!plan_is_opaque(&j->c->model)) /* a plan with C code or `served by` can only be played from time 0 */
         play_from_start(search);
     play_without_lost_programs(search);
     if (search->change_failed)

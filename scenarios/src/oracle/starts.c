@@ -1,13 +1,19 @@
 /* SPDX-License-Identifier: MIT
  *
- * starts.c - lists the starts of the judged run, which its reference runs are to repeat. result_part.h defines the
- * words.
+ * starts.c - lists the starts of the judged run, which its reference runs are to repeat.
+ *
+ * A *start* is one life of a worker's program, until it ends or crashes. A *change* is a step that writes data or has a
+ * side effect, and a *round* is one pass through a loop. A *reference run* repeats the starts one after another,
+ * without faults, and the judged run is right if it ends with the data of one of them.
  *
  * As with a pending operation in a check of linearizability, a start that has not finished may count or not. So it is
  * *optional*: a reference run may leave it out, or end it early. Every other start is *required*.
  *
  * Example: a crashes between two writes, restarts and finishes. b crashes for good before its first write. The starts
  * are (a, optional, stops) and (a, required). b has none, because it has left no trace.
+ *
+ * An optional start allows more reference results than a required one. So marking a start as optional without need can
+ * hide harm, and the opposite mistake gives a false alarm.
  *
  * What must stay true:
  *  1. The starts are sorted by worker, and those of one worker by time.
@@ -22,19 +28,34 @@ static void add_start(struct judged_run *run, uint32_t worker, bool is_optional,
     if (run->starts.n == STARTS_MAX)
         run->too_many_starts = true;
     else
-        run->starts.start[run->starts.n++] = (struct start){(uint8_t)worker, is_optional, stops};
+        run->starts.start[run->starts.n++] = (struct start){
+            .worker = (uint8_t)worker, .optional = is_optional, .stops = stops};
     run->stopped_midway |= stops;
 }
 
 static void note_start_flags(struct judged_run *run, uint16_t process, uint8_t flags)
 {
-    if (flags & START_LATE_EFFECT)
+    if (flags & START_LATE_EFFECT) /* a side effect with neither key nor job, under a lock that had gone to another */
         run->late_effect |= component_of(sim_model_plan(run->sim), process);
     if (flags & START_COMPENSATED)
         run->handler_wrote = true;
 }
 
-/* Adds the worker's last start, and at most most_earlier of those before it. */
+/* Adds the worker's last start, and at most most_earlier of those before it. An obliged worker does not count as failed
+ * merely because it gave up. query_starts() tells:
+ *
+ *     earlier[]   the flags of the earlier starts that have written and crashed. The rest is about the last start
+ *     goes_on     it can still come to a change
+ *     gave_up     one of its threads has failed, and has no change left to make
+ *     sending     it waits for the answer to a change, which may or may not have taken effect
+ *     part_way    it would count as START_STOPPED, between two changes of a round, if it never ran again
+ *
+ * and these are the flags of a start:
+ *
+ *     START_BEGUN        its program has begun to run
+ *     START_WROTE        it has made a change, or has sent one and got no answer
+ *     START_STOPPED      it left a round in which it had made a change, and had another one to make
+ *     START_LOST_LEASE   a step failed with `lease-lost` before a change could follow */
 static void add_worker(struct judged_run *run, uint32_t worker, uint16_t process, bool is_obliged,
                        uint32_t most_earlier)
 {
@@ -67,7 +88,7 @@ static void add_worker(struct judged_run *run, uint32_t worker, uint16_t process
         run->worker_stays_down = true;
 }
 
-/* Takes as many earlier starts of each worker as fit. */
+/* Takes as many earlier starts of each worker as fit. With more than RESULT_WORKERS_MAX workers, no run is compared. */
 static struct judged_run collect_starts(const struct result_judge *j, struct sim *sim, bool fault_lasts,
                                         uint64_t components, uint32_t obliged)
 {
@@ -76,12 +97,13 @@ static struct judged_run collect_starts(const struct result_judge *j, struct sim
         for (uint32_t i = 0; i < j->scope.workers && i < RESULT_WORKERS_MAX; i++)
             if (component_of(&j->c->model, j->worker[i]) & components)
                 add_worker(&run, i, j->worker[i], obliged >> i & 1, most_earlier);
-        run.starts.may_be_down &= j->pinged;
+        run.starts.may_be_down &= j->pinged; /* that a worker is down shows only if another sends it a `ping` */
         if (!run.too_many_starts || most_earlier == 0)
             return run;
     }
 }
 
+/* Only the faults of the components that are being judged count as lasting. */
 struct judged_run describe_run(const struct result_judge *j, struct sim *sim, uint64_t components)
 {
     return collect_starts(j, sim, faults_last(j, sim, false), components, 0);

@@ -6,6 +6,15 @@
  * Example: a saga that cancels its order ends as no run without faults does. If the file states what must be true of
  * the order, that requirement judges the run. Such a result is an *other ending* (endings.c).
  *
+ * The dangerous error is to say that a requirement judges what it does not check: a wrong result is then accepted.
+ *
+ * There are two kinds of requirements. A `struct expectation` counts if it is `always: expect ...`. A `struct own_line`
+ * is a line of a rule that the file declares. Its `when` says if it begins with `always`, `after`, `every` or `at end`,
+ * and `within` is its deadline, or 0. A condition is postfix code that ends with EX_END. In it, a *fact* (EX_FACT) is a
+ * part that is no comparison: an event has happened, a side effect has happened so many times, or there is no leader.
+ * A *scan* (EX_SCAN to EX_SCAN_END) counts the rows of a table that meet a condition. A `struct pattern` matches events
+ * by actor, verb and object.
+ *
  * The first half of this file computes the read set of each requirement, and classifies the subjects by it:
  *
  *     stated     some requirement reads the subject
@@ -96,7 +105,9 @@ static void mark_read(struct subjects *subjects, uint32_t expr, uint8_t trait)
         case EX_REGISTER: subjects->traits[op->arg] |= trait; break;
         case EX_CELL: mark_cell(subjects, op->arg, trait); break;
         case EX_CELL_AT: mark_column(subjects, op->arg, (uint32_t)op->imm, trait); break;
-        case EX_SCAN_COLUMN: mark_column(subjects, scanned_table[op->imm], op->arg, trait); break;
+        case EX_SCAN_COLUMN: /* imm is the depth of the scan whose row it reads */
+            mark_column(subjects, scanned_table[op->imm], op->arg, trait);
+            break;
         case EX_SCAN:
             ASSERT(depth < SCANS_MAX);
             scanned_table[depth++] = op->arg;
@@ -471,6 +482,7 @@ static bool one_line_covers_ending(struct result_judge *j, const struct result *
     return covers;
 }
 
+/* j->got matches no reference, and `nearest` is the most similar one. `by_handler`: a failure handler has led to it. */
 bool requirements_judge_ending(struct result_judge *j, const struct result *nearest, bool by_handler)
 {
     if (by_handler)
@@ -520,7 +532,8 @@ static bool line_reads_place(struct result_judge *j, struct sim *sim, const stru
     return reads_subject && (!is_in_a_row || reads_row(plan, sim, line->expr, pair));
 }
 
-/* A line that is false has decided nothing, because the run passes only by an excuse. */
+/* One more side effect needs an upper bound. Any other difference needs an `at end` line that says what is right, reads
+ * the place, and is true. A run may pass with a false line that is excused, but such a line has decided nothing. */
 bool requirement_covers(struct result_judge *j, struct sim *sim, const struct result_pair *pair)
 {
     const struct model_plan *plan = j->subjects.p;

@@ -9,6 +9,13 @@
  * Example: a crashes while it holds a lock, and b polls for that lock. If the lease expires, b gets the lock in the
  * copy. If the lock has no lease, nobody holds it at any moment of the copy, and b is stuck.
  *
+ * The dangerous error is to miss a stuck run: may_be_stuck() is false, a fault seems to last, or a lock seems to be in
+ * use. A time_to_recover() that is too short can give a false alarm.
+ *
+ * j->judged is the set of processes that this verdict is about: all, or one independent part of the system. j->asks has
+ * each distinct set of locks that some step asks for. query_has() is the client's view: it was given the lock and has
+ * not given it back, even if its lease is over. query_holds() is the service's view.
+ *
  * What must stay true:
  *  1. Nobody is stuck on a lock while a fault lasts. A missing primary is judged even while replicas are down, because
  *     that is what a failover is for.
@@ -32,6 +39,7 @@ bool is_replica_or_its_programs(const struct model_plan *plan, uint32_t process)
     return replica_on_machine(plan, plan->sim->processes[process].machine) != NONE16;
 }
 
+/* Whether a delayed message blocks a stream, or a message will take longer than any lease, timeout or wait. */
 bool message_is_late(const struct result_judge *j, struct sim *sim)
 {
     return sim_held_up(sim, j->judged) || sim_last_arrival(sim, j->judged) - sim_now(sim) > j->flow->longest;
@@ -48,6 +56,7 @@ bool faults_last(const struct result_judge *j, struct sim *sim, bool but_lost_re
         if (j->judged & process_bit(process) && !is_exempt)
             return true;
     }
+    /* A process is paused, slow, cut off or without its disk; a message is late; or a request is still being served. */
     return sim_impaired_among(sim, j->judged, CONDITION_SLOW) || message_is_late(j, sim) ||
            query_serving(sim, j->judged);
 }
@@ -118,7 +127,7 @@ ns time_to_recover(const struct result_judge *j, struct sim *sim)
 bool replica_is_primary(const struct model_plan *plan, struct sim *sim, uint32_t replica)
 {
     const struct expr_op role = {.code = EX_REPLICA, .arg = (uint16_t)replica, .imm = REPLICA_ROLE};
-    const name_id primary = plan->role_name[1];
+    const name_id primary = plan->role_name[1]; /* the names are "standby" and "primary" */
     return query_datum(sim, &role).v == primary;
 }
 
@@ -316,6 +325,8 @@ static void note_askers(const struct result_judge *j, const struct observer *cop
     }
 }
 
+/* The answer has `what` and `asker` if somebody is stuck on a lock or primary, and `job_asker` if somebody still asks
+ * for jobs. Without `for_jobs`, the probe ends as soon as nobody is stuck on a lock or primary. */
 struct future probe_future(struct result_judge *j, struct observer *copy, bool for_jobs)
 {
     const struct future nobody_asks = {.job_asker = NONE16, .asker = NONE16, .what = NONE16};

@@ -14,6 +14,8 @@
  *  1. A subject begins as LEFT_IN if it holds data and a step of the user's writes it. Later analyses only leave out.
  *  2. subject_of_effect() returns n for an effect that no step has, so each array has a spare entry.
  *  3. With a computed key, a write set has every key of the store, because any of them may be written.
+ *
+ * A write set that is too small is the dangerous error: a subject that no step seems to write is not compared.
  */
 #include <stdio.h>
 
@@ -40,7 +42,10 @@ uint32_t subject_of_place(const struct subjects *subjects, struct result_place p
     case PLACE_KEY: return place.index;
     case PLACE_CELL:
     case PLACE_COUNT: return subject_of_column(subjects, place.index, place.column);
-    case PLACE_JOB: return (place.column ? subjects->tables : subjects->queues) + place.index;
+    case PLACE_JOB: {
+        const bool is_job_of_table = place.column != 0; /* else `index` is a queue */
+        return (is_job_of_table ? subjects->tables : subjects->queues) + place.index;
+    }
     default: return subjects->tables + place.index;
     }
 }
@@ -133,7 +138,7 @@ uint32_t step_target(const struct subjects *subjects, const struct instr *step, 
         targets = (struct ids){subject_of_effect(subjects, step->text), 1};
     } else if (step_is(step, CHANGES_QUEUE) && step->queue != NONE16) {
         targets = (struct ids){subjects->queues + step->queue, 1};
-    } else if (step_is(step, CHANGES_QUEUE)) {
+    } else if (step_is(step, CHANGES_QUEUE)) { /* it names no queue, so it may change any */
         targets = (struct ids){subjects->queues, subjects->p->n_queues};
     }
     if (*cursor >= targets.n)
@@ -180,6 +185,7 @@ static bool holds_data(const struct subjects *subjects, uint32_t subject)
     return column_is_data(&subjects->p->roster, &subjects->p->tables[table], column_of_subject(subjects, subject));
 }
 
+/* Whether the user sets this column in the row of a lock or job, although it is neither data nor part of the grant. */
 bool subject_notes_grant(const struct subjects *subjects, uint32_t subject)
 {
     const struct model_plan *plan = subjects->p;
@@ -192,6 +198,7 @@ bool subject_notes_grant(const struct subjects *subjects, uint32_t subject)
     return false;
 }
 
+/* Whether this is the state column of a queue whose jobs can end with different values, such as "done" and "failed". */
 bool subject_has_several_job_ends(const struct subjects *subjects, uint32_t subject)
 {
     if (!is_column_subject(subjects, subject))

@@ -3,8 +3,11 @@
  * subjects_part.h - the kinds of subjects, and the subjects that a step writes. subjects.c explains their numbers.
  *
  * A *subject* is a key, column, table, queue or side effect that results compare, unless it is *left out* (enum
- * left_out in scenarios/src/runner/result.h). Arrays of struct subjects that are "by instruction" are indexed by `pc`.
- * Of an instruction:
+ * left_out in scenarios/src/runner/result.h). LEFT_IN means that it is compared, and every other value is a reason
+ * why it is not. A *grant* is the holding of a lock or job. A table is TABLE_PLAIN unless it is declared `as lock` or
+ * `as queue`. An expression is postfix code in plan->exprs that ends with EX_END.
+ *
+ * Arrays of struct subjects that are "by instruction" are indexed by `pc`. Of an instruction:
  *
  *     of_user      the user wrote it, or a queue step of the user's that expands to it
  *     origin       not 0 if it comes from a protocol

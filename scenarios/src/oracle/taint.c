@@ -9,6 +9,9 @@
  * Tainted registers and columns are left out of results. If the keys of a table or side effect are tainted, its entries
  * are counted without their keys. Columns that implement a lease are left out too.
  *
+ * Too much taint is the dangerous error: harm to a place that is left out shows in no result, and uncompared.c can only
+ * report the write as not judged. Too little taint can give a false alarm.
+ *
  * What must stay true:
  *  1. Taint is only ever added, so the iteration reaches a fixed point.
  *  2. A condition taints nothing: a place that is written below `if t > deadline:` is still judged.
@@ -19,7 +22,7 @@
 #include "scenarios/src/oracle/subjects_part.h"
 
 struct taint {
-    struct subjects *x;
+    struct subjects *all;
     uint8_t *subject;               /* by subject: its value is tainted; for a table or effect, its keys */
     uint8_t *var;                   /* of all programs, and then the `my.` variables */
     uint8_t field[FIELD_NAMES_MAX]; /* of messages */
@@ -37,12 +40,12 @@ static void spread(struct taint *t, uint8_t *to, bool tainted)
 
 static uint8_t *column_taint(const struct taint *t, uint32_t table, uint32_t column)
 {
-    return &t->subject[subject_of_column(t->x, table, column)];
+    return &t->subject[subject_of_column(t->all, table, column)];
 }
 
 static bool cell_is_tainted(const struct taint *t, uint32_t cell)
 {
-    const struct table_plan *tables = t->x->p->tables;
+    const struct table_plan *tables = t->all->p->tables;
     uint32_t table = 0;
     while (cell >= tables[table].first_cell + (uint32_t)tables[table].rows * tables[table].columns)
         table++;
@@ -54,7 +57,7 @@ static bool is_tainted(const struct taint *t, uint32_t expr);
 /* NOLINTBEGIN(misc-no-recursion): a capture has no captures of its own */
 static bool operand_is_tainted(const struct taint *t, const struct expr_op *op)
 {
-    const struct model_plan *plan = t->x->p;
+    const struct model_plan *plan = t->all->p;
     switch (op->code) {
     case EX_CLOCK:
     case EX_NOW:
@@ -65,9 +68,9 @@ static bool operand_is_tainted(const struct taint *t, const struct expr_op *op)
     case EX_VAR: return t->var[t->first_var + op->arg];
     case EX_SHARED: return t->var[plan->n_vars + op->arg];
     case EX_COLUMN: return *column_taint(t, t->step->table, op->arg);
-    case EX_CELL_AT: return *column_taint(t, op->arg, (uint32_t)op->imm);
+    case EX_CELL_AT: return *column_taint(t, op->arg, (uint32_t)op->imm); /* a cell of a row with a computed key */
     case EX_CELL: return cell_is_tainted(t, op->arg);
-    case EX_CAPTURE: {
+    case EX_CAPTURE: { /* a value that the client sends with the statement, or the server's `next` number */
         ASSERT(t->step->statement != NONE32);
         const bool is_next_number = op->arg == plan->statements[t->step->statement].next;
         return is_next_number || is_tainted(t, captured_expr(plan, t->step, op));
@@ -82,7 +85,7 @@ static bool is_tainted(const struct taint *t, uint32_t expr)
     if (expr == NONE32)
         return false;
     uint32_t open_scans = 0;
-    for (const struct expr_op *op = &t->x->p->exprs[expr]; op->code != EX_END; op++) {
+    for (const struct expr_op *op = &t->all->p->exprs[expr]; op->code != EX_END; op++) {
         if (op->code == EX_SCAN)
             open_scans++;
         else if (op->code == EX_SCAN_END)
@@ -96,7 +99,7 @@ static bool is_tainted(const struct taint *t, uint32_t expr)
 
 static bool inserted_key_is_tainted(const struct taint *t, const struct instr *insert)
 {
-    const uint32_t key = t->x->p->statements[insert->statement].key;
+    const uint32_t key = t->all->p->statements[insert->statement].key;
     if (key != NONE32)
         return is_tainted(t, key);
     const bool names_its_row = insert->row != NONE16 || insert->job_var != NONE16;
@@ -105,9 +108,9 @@ static bool inserted_key_is_tainted(const struct taint *t, const struct instr *i
 
 static void taint_statement(struct taint *t, const struct instr *step)
 {
-    const struct model_plan *plan = t->x->p;
+    const struct model_plan *plan = t->all->p;
     const struct statement_plan *statement = &plan->statements[step->statement];
-    uint8_t *keys = &t->subject[t->x->tables + step->table];
+    uint8_t *keys = &t->subject[t->all->tables + step->table];
     if (step->op == OP_INSERT)
         spread(t, keys, inserted_key_is_tainted(t, step));
     for (uint32_t i = statement->sets.first; i < statement->sets.first + statement->sets.n; i++)
@@ -125,7 +128,7 @@ static void taint_statement(struct taint *t, const struct instr *step)
 
 static void taint_registers(struct taint *t, const struct instr *step)
 {
-    const struct ids registers = step_registers(t->x->p, step);
+    const struct ids registers = step_registers(t->all->p, step);
     for (uint32_t reg = registers.first; reg < registers.first + registers.n; reg++)
         if (step_is(step, WRITES_DATA))
             spread(t, &t->subject[reg], is_tainted(t, step->expr));
@@ -133,17 +136,18 @@ static void taint_registers(struct taint *t, const struct instr *step)
             spread(t, &t->var[t->first_var + step->var], t->subject[reg]);
 }
 
+/* For any other step. It sets `set.n` variables in a row: its answer, and then the fields of that answer. */
 static void taint_variables(struct taint *t, const struct instr *step)
 {
-    const struct var_span set = step_sets(t->x->p, step);
+    const struct var_span set = step_sets(t->all->p, step);
     if (set.n == 0)
         return;
-    uint8_t *var = &t->var[(set.shared ? t->x->p->n_vars : t->first_var) + set.first];
+    uint8_t *var = &t->var[(set.shared ? t->all->p->n_vars : t->first_var) + set.first];
     if (step_is(step, COMPUTES))
         spread(t, var, is_tainted(t, step->expr));
     else if (op_of(step)->var == VAR_OPAQUE) /* the number of a session or a grant; a job has a name of its own */
         spread(t, var, step_is(step, IS_REQUEST) && !step_is(step, CHANGES_QUEUE));
-    if (op_of(step)->var == VAR_STATUS)
+    if (op_of(step)->var == VAR_STATUS) /* the fields of a replica's status, as `ping` gets them */
         for (uint32_t i = 1; i < set.n; i++)
             spread(t, var + i, true);
     if (op_of(step)->var == VAR_MESSAGE)
@@ -151,27 +155,27 @@ static void taint_variables(struct taint *t, const struct instr *step)
             spread(t, var + i, t->field[i - MESSAGE_FIRST_FIELD]);
 }
 
-static void taint_step(struct taint *t, const struct instr *k)
+static void taint_step(struct taint *t, const struct instr *step)
 {
-    t->step = k;
-    if (step_is(k, ON_ROW)) {
-        taint_statement(t, k);
-    } else if (step_is(k, ON_REGISTER)) {
-        taint_registers(t, k);
-    } else if (step_is(k, HAS_SIDE_EFFECT)) {
-        spread(t, &t->subject[subject_of_effect(t->x, k->text)], is_tainted(t, k->expr));
-    } else if (k->op == OP_SEND) {
-        const struct send_plan *send = &t->x->p->sends[instr_send(k)];
+    t->step = step;
+    if (step_is(step, ON_ROW)) {
+        taint_statement(t, step);
+    } else if (step_is(step, ON_REGISTER)) {
+        taint_registers(t, step);
+    } else if (step_is(step, HAS_SIDE_EFFECT)) {
+        spread(t, &t->subject[subject_of_effect(t->all, step->text)], is_tainted(t, step->expr));
+    } else if (step->op == OP_SEND) {
+        const struct send_plan *send = &t->all->p->sends[instr_send(step)];
         for (uint32_t i = 0; i < send->n; i++)
             spread(t, &t->field[send->field[i].number], is_tainted(t, send->field[i].expr));
     } else {
-        taint_variables(t, k);
+        taint_variables(t, step);
     }
 }
 
 static void spread_to_fixed_point(struct taint *t)
 {
-    const struct model_plan *plan = t->x->p;
+    const struct model_plan *plan = t->all->p;
     for (t->grew = true; t->grew;) {
         t->grew = false;
         for (uint32_t client = 0; client < plan->n_clients; client++) {
@@ -188,7 +192,7 @@ static void spread_to_fixed_point(struct taint *t)
 /* Whether the column is tainted, and some `where` reads both this column and `now`. */
 static bool is_deadline(const struct taint *t, uint32_t table, uint32_t column)
 {
-    const struct model_plan *plan = t->x->p;
+    const struct model_plan *plan = t->all->p;
     if (!*column_taint(t, table, column))
         return false;
     for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++) {
@@ -219,7 +223,7 @@ static bool is_increment(const struct model_plan *plan, uint32_t expr, uint32_t 
 /* Whether the statement claims a lock or job, or sets a deadline. */
 static bool takes_lease(const struct taint *t, const struct instr *step)
 {
-    const struct model_plan *plan = t->x->p;
+    const struct model_plan *plan = t->all->p;
     const struct table_plan *table = &plan->tables[step->table];
     for (uint32_t column = 0; column < table->columns; column++)
         if (statement_sets(plan, step, column) != NONE32 && is_deadline(t, step->table, column))
@@ -231,17 +235,19 @@ static bool takes_lease(const struct taint *t, const struct instr *step)
  * token, so it is a further source of taint. */
 static void leave_out_lease_columns(struct taint *t, const struct instr *step)
 {
-    const struct model_plan *plan = t->x->p;
+    const struct model_plan *plan = t->all->p;
     const struct table_plan *table = &plan->tables[step->table];
     for (uint32_t column = 0; column < table->columns; column++) {
         const uint32_t expr = statement_sets(plan, step, column);
-        if (expr == NONE32 || plan->columns[table->first_column + column].data_beside_grant)
+        /* For example, the row of an account may hold both its lock and its balance. */
+        const bool is_data_of_user = plan->columns[table->first_column + column].data_beside_grant;
+        if (expr == NONE32 || is_data_of_user)
             continue;
-        const uint32_t subject = subject_of_column(t->x, step->table, column);
+        const uint32_t subject = subject_of_column(t->all, step->table, column);
         const bool is_counter = is_increment(plan, expr, column);
         const bool is_of_lease = is_counter || is_me(plan, step, expr) || is_deadline(t, step->table, column);
-        if (is_of_lease && t->x->left_out[subject] == LEFT_IN)
-            t->x->left_out[subject] = LEFT_LEASE;
+        if (is_of_lease && t->all->left_out[subject] == LEFT_IN)
+            t->all->left_out[subject] = LEFT_LEASE;
         t->subject[subject] |= is_counter;
     }
 }
@@ -268,7 +274,8 @@ static void note_tainted(struct subjects *subjects, uint32_t subject)
         subjects->traits[subject] |= TRAIT_KEYS_VARY;
         return;
     }
-    /* The time of a claim is still compared, as RESULT_NEW_TIME. */
+    /* The time of a claim, such as `last` in `set last now where last + 1h < now`, records that the work of a period is
+     * done. So it is still compared, but only by whether it has changed (RESULT_NEW_TIME). */
     const bool is_claim_time = is_column && subjects->p->columns[subject - subjects->columns].is_claim_time;
     if (subjects->left_out[subject] == LEFT_IN && !is_claim_time)
         subjects->left_out[subject] = LEFT_VARIES;
@@ -277,7 +284,7 @@ static void note_tainted(struct subjects *subjects, uint32_t subject)
 void leave_out_varying(struct arena *arena, struct subjects *subjects)
 {
     const struct model_plan *plan = subjects->p;
-    struct taint t = {.x = subjects};
+    struct taint t = {.all = subjects};
     t.subject = arena_alloc(arena, subjects->n + 1);
     t.var = arena_alloc(arena, plan->n_vars + plan->n_shared + 1);
     if (arena->failed)

@@ -8,7 +8,11 @@
  *
  * Example: `write db/seen wall` stores a time, so db/seen is left out, and no result shows that the write was lost.
  * result_uncompared() reports such a step. A *grant* here is the holding of a lock or job, with the columns that record
- * it. result_part.h defines the other words.
+ * it. A *requirement* is a condition that the file states. *Peers* are nodes that need each other to make progress, and
+ * so have no serial runs to compare with. result_part.h defines the other words.
+ *
+ * The dangerous error is to report too little: the design can then be SAFE although nothing checks the step. A needless
+ * report at worst makes the answer "SAFE, if" (fuzz/check/answer/unjudged.c).
  *
  * What must stay true:
  *  1. A write is reported unless is_compared() or needs_no_judge() has a reason. A new exception belongs there.
@@ -26,6 +30,7 @@ static bool has_requirement(const struct subjects *subjects, uint32_t subject)
     return subjects->traits[subject] & TRAIT_STATED;
 }
 
+/* Whether the subject would be compared, but is in rows that the server deletes at some time. No result has those. */
 bool subject_expires(const struct subjects *subjects, uint32_t subject)
 {
     const uint32_t table = table_of_subject(subjects, subject);
@@ -50,7 +55,8 @@ static bool adds_to_itself(const struct subjects *subjects, uint32_t subject)
     return false;
 }
 
-/* The bits of enum sort, for a subject that is a column. */
+/* The bits of enum sort, for a subject that is a column. SORT_READ: its value is used somewhere. SORT_READING: it may
+ * hold the reading of a clock. */
 static uint8_t sort_of_column(const struct result_judge *j, uint32_t subject)
 {
     return j->flow->columns[subject - j->subjects.columns];
@@ -187,7 +193,7 @@ static bool needs_no_judge(const struct result_judge *j, const struct instr *ste
     if (subjects->ignored[subject] || is_queue_subject(subjects, subject))
         return true;
     const bool expires = subject_expires(subjects, subject);
-    if (expires && subjects->read_midway[subject])
+    if (expires && subjects->read_midway[subject]) /* a requirement reads it during the run, while it is there */
         return true;
     if (expires && is_table_subject(subjects, subject)) {
         const bool is_delete_of_user = step->op == OP_ERASE && step->origin == 0;
@@ -224,7 +230,7 @@ static bool effect_may_repeat(const struct result_judge *j, const struct instr *
     if (accepts_repeats || effect_has_stable_key(&j->subjects, step))
         return false;
     const bool is_in_loop_of_leader = why == LEFT_UNSETTLED && j->c->model.leadership != 0;
-    return !is_in_loop_of_leader; /* single-primary judges that */
+    return !is_in_loop_of_leader; /* the rule single-primary judges that */
 }
 
 static bool may_repeat(const struct result_judge *j, const struct instr *step, struct written written)
@@ -253,6 +259,7 @@ static enum uncompared_kind kind_of(const struct subjects *subjects, uint32_t su
     return belongs_to_grant(subjects, subject) ? UNCOMPARED_IN_GRANT : UNCOMPARED_STEP;
 }
 
+/* True: the step at pc is reported, and *out says for which subject, and what could go wrong unnoticed. */
 bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompared *out)
 {
     const struct subjects *subjects = &j->subjects;
@@ -269,7 +276,7 @@ bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompa
 
     /* One compared subject is enough to judge the step. Without any, the first that needs a judge is reported. */
     for (struct written written = {0}; next_written(subjects, step, &written);) {
-        if (!step_can_write(subjects->p, pc, written.subject))
+        if (!step_can_write(subjects->p, pc, written.subject)) /* `[me]`, for example, cannot name every key */
             continue;
         if (is_compared(j, step, written.subject))
             return false;
@@ -296,6 +303,7 @@ bool result_step_writes(const struct result_judge *j, uint32_t pc, uint32_t subj
     return false;
 }
 
+/* Whether the step finishes a job with a state, such as "failed", that the file neither judges nor ignores. */
 bool result_job_end(const struct result_judge *j, uint32_t pc, struct job_end *out)
 {
     const struct subjects *subjects = &j->subjects;
@@ -323,6 +331,7 @@ static bool is_reported_as_expiring(const struct subjects *subjects, uint32_t su
     return true;
 }
 
+/* Why no comparison sees a subject that a user may take for judged. UNSEEN_NONE: there is nothing to tell. */
 enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject)
 {
     const struct subjects *subjects = &j->subjects;

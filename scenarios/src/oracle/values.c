@@ -8,6 +8,8 @@
  * Example: one run inserts the rows 17 and 18 with the state "paid", and another the rows 17 and 19, because their keys
  * are tokens. Both results are "the table has 2 rows" and "2 rows have the state paid".
  *
+ * The dangerous error is to drop or merge too much: a harmful state then has the same result as a right one.
+ *
  * What must stay true:
  *  1. The entries are sorted by place_order(), each place occurs once, and `none` is not stored.
  *  2. A name is stored as a text.
@@ -76,7 +78,7 @@ static void put(struct result *result, struct result_place place, struct value v
 /* --- reading a result --------------------------------------------------------------------------------------------- */
 
 /* Whether `key` names a row whose name differs from run to run. This matters because a side effect without a key of its
- * own takes the name of its job. */
+ * own takes the name of its job. A *spare* row takes any key that has no row of its own. */
 static bool is_row_that_varies(const struct subjects *subjects, struct value key)
 {
     const struct model_plan *plan = subjects->p;
@@ -115,6 +117,15 @@ static struct value read_cell(const struct model_plan *plan, struct sim *sim, co
     return is_initial ? value : RESULT_NEW_TIME;
 }
 
+static bool row_will_expire(const struct model_plan *plan, struct sim *sim, uint32_t row)
+{
+    const struct table_plan *table = &plan->tables[plan->rows[row].table];
+    if (table->expiry == 0)
+        return false;
+    const uint32_t expiry_column = table->expiry - 1U;
+    return query_cell(sim, cell_at(plan, row, expiry_column)).tag == TAG_NS;
+}
+
 static void read_row(const struct subjects *subjects, struct sim *sim, uint32_t row, struct result *result)
 {
     if (subjects->ignored_row[row])
@@ -130,8 +141,8 @@ static void read_row(const struct subjects *subjects, struct sim *sim, uint32_t 
 
     if (table->kind == TABLE_QUEUE && rows_are_compared && query_is_open(sim, row_resource(plan, row)))
         put(result, place_of(PLACE_JOB, index, JOB_OF_TABLE, keys_vary ? none : key), one);
-    if (table->expiry != 0 && query_cell(sim, cell_at(plan, row, table->expiry - 1U)).tag == TAG_NS)
-        return; /* it is going to expire, and only the timing decides whether it has yet */
+    if (row_will_expire(plan, sim, row))
+        return; /* only the timing decides whether it has expired yet */
     if (table->kind == TABLE_PLAIN && rows_are_compared) {
         put(result, place_of(PLACE_ROWS, index, 0, none), one);
         if (!keys_vary)

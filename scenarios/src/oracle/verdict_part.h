@@ -2,8 +2,14 @@
  *
  * verdict_part.h - the steps of one verdict, which verdict.c puts together. result_part.h defines the words.
  *
- * A *service* here is a worker that is meant to run for ever. A job *waits* if it is open in the judged run, but not in
- * the calm run. Everywhere, j->got is the result of the judged run.
+ * A job *waits* if it is open in the judged run, but not in the calm run. Everywhere, j->got is the result of the
+ * judged run.
+ *
+ * The kinds of verdict are ordered (enum result_kind): UNJUDGED, NOT_COMPARED, RIGHT, OTHER_ENDING, EXCUSED, HALF_DONE,
+ * WRONG, LATE_EFFECT, STUCK, TWO_LEADERS. HALF_DONE breaks the rule whole-work, and the kinds after it right-result.
+ *
+ * Judging too mildly is the dangerous error, because an unsafe design may then count as SAFE. What cannot be decided is
+ * NOT_COMPARED, which keeps a search from proving safety.
  */
 #ifndef FENCEPOST_SCENARIOS_VERDICT_PART_H
 #define FENCEPOST_SCENARIOS_VERDICT_PART_H
@@ -69,6 +75,7 @@ static inline struct reference_span unbroken_references(const struct references 
 /* In each pair, `a` is the value in the judged run, and `b` that in a reference. */
 bool values_match(const struct result_judge *j, const struct result_pair *pair);
 bool matches_whole_reference(const struct result_judge *j, const struct result *result, struct reference_span span);
+/* Whether some reference has pair.a at this place, whatever it has elsewhere. */
 bool value_is_possible(const struct result_judge *j, struct reference_span span, struct result_pair pair);
 bool something_happened_too_often(const struct result_judge *j, struct reference_span span);
 uint64_t component_of_place(const struct result_judge *j, struct result_place place);

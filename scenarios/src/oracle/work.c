@@ -6,6 +6,8 @@
  * those runs too. Example: worker a alone, and all workers in turn, leave db/state at "done". If the fix does so only
  * with all workers, then a has lost its work.
  *
+ * The dangerous error is to require too little: a fix that is safe only because it does nothing could be proposed.
+ *
  * What must stay true:
  *  1. Two files number their names differently, so a change is identified by a hash of its words.
  *  2. Where the serial runs of the fix meet a limit, no change counts as missing from them.
@@ -37,7 +39,7 @@ struct work_done {
     struct arena arena;
     LIST(struct work_change) changes; /* each written subject has an entry with ANY_CHANGE, even if `runs` is 0 */
     uint32_t runs_alone;              /* RUN_ALONE() of each worker */
-    uint32_t runs_at_limit;
+    uint32_t runs_at_limit;           /* the set of runs whose search gave up, so that changes may be missing */
 };
 
 static struct work_change *find_change(const struct work_done *work, uint64_t subject, uint64_t detail)
@@ -118,10 +120,11 @@ static void add_result(struct work_done *work, const struct result_judge *j, con
             continue;
         const uint32_t subject = subject_of_place(subjects, pair.place);
         const bool is_effect = pair.place.kind == PLACE_EFFECT;
-        const bool matters_midway = subjects->traits[subject] & TRAIT_MARKED && !is_effect;
+        const bool is_read_by_always_line = subjects->traits[subject] & TRAIT_MARKED; /* by mark_always_read() */
+        const bool matters_midway = is_read_by_always_line && !is_effect;
         if (run == RUN_MIDWAY && !matters_midway)
             continue;
-        struct result_entry entry = {pair.place, pair.a};
+        struct result_entry entry = {.place = pair.place, .value = pair.a}; /* pair.b is the initial value */
         if (is_effect)
             entry = effect_total(result, pair.place.index);
         const uint64_t name = hash_subject(subjects, subject);
