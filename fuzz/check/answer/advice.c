@@ -17,7 +17,10 @@ bool design_is_decided_with(const struct design *whole, const char *may_line)
     struct check_cell new_line = {0};
     struct design d = {.o = &o, .written = whole->written, .case_index = whole->case_index, .narrowing = &old_lines};
     o.work /= SHARE_ADVICE;
-    o.lines = o.may_reduce = false;
+    o.lines = false;      /* no report by line is needed */
+    o.may_reduce = false; /* a reduced search proves nothing */
+    /* At first `d` only serves to print the file, without its `may` lines and with the new one. design_open() then
+     * overwrites it with the design of that text. */
     for (uint32_t i = 0; i < n_allowing(whole->c); i++)
         line_set_put(&old_lines.without_lines, whole->c->mays[i].line, true);
     cell_add_line(&new_line, may_line);

@@ -22,9 +22,11 @@ static const char *process_name(const struct model_plan *p, uint32_t process)
 /* A single server answers in one order. With replicas, a read may be stale although the final data is right. */
 static bool reads_a_replicated_key(const struct model_plan *p)
 {
-    for (uint32_t i = 0; p->roster.usage.is_read != NULL && i < p->n_registers; i++)
-        if (p->roster.usage.is_read[i] && set_of_service(p, p->stores[p->registers[i].store].service) != NONE16)
+    for (uint32_t i = 0; p->roster.usage.is_read != NULL && i < p->n_registers; i++) {
+        const bool is_read = p->roster.usage.is_read[i]; /* a register is a key of a store */
+        if (is_read && set_of_service(p, p->stores[p->registers[i].store].service) != NONE16) /* a replica set */
             return true;
+    }
     return false;
 }
 
@@ -40,8 +42,8 @@ static bool has_rival(const struct model_plan *p, uint16_t process)
 static void note_deployment(const struct design *d, struct answer *a, uint16_t process)
 {
     const struct model_plan *p = &d->c->model;
-    const bool is_settled = design_worst(d) == CELL_HARM || d->c->confirmed >> DOUBT_ROLLING & 1;
-    if (is_settled || !is_worker(p, process) || has_rival(p, process))
+    const bool ignores_rolling_update = d->c->confirmed >> DOUBT_ROLLING & 1; /* by an `ignore` line */
+    if (design_worst(d) == CELL_HARM || ignores_rolling_update || !is_worker(p, process) || has_rival(p, process))
         return;
     add(a, (struct caveat){CAVEAT_DEPLOY_ORDER, .name = process_name(p, process)});
 }
@@ -70,6 +72,7 @@ static void add_caveats_of_cases(const struct design *d, struct answer *a)
     }
 }
 
+/* The start times that were not searched, or that do harm and are assumed not to happen. */
 static void add_assumed_starts(const struct design *d, struct answer *a)
 {
     if (a->reached.needs_common_start) {
@@ -110,6 +113,7 @@ static void add_untried_faults(const struct design *d, struct answer *a)
             note_deployment(d, a, sp->offers[i].victim);
     if (design_worst(d) != CELL_HARM)
         caveats_add_orders(&a->arena, &a->caveats, sp, &d->c->model, a->reached.unordered);
+    /* Beyond SKEW_COMBINED_MAX clocks, a search does not try every combination of clocks that are ahead and behind. */
     const bool example_may_have_skew = d->cell[ROW_NONE].kind == CELL_HARM || d->cell[ROW_SEVERAL].kind == CELL_HARM;
     const bool has_untried_skews = !example_may_have_skew && skewed_clocks(sp) > SKEW_COMBINED_MAX;
     for (uint32_t i = 0; has_untried_skews && i < n_allowing(d->c); i++)

@@ -6,8 +6,9 @@
 
 #include "fuzz/check/base/row_of.h"
 
-/* The rows go from the most ordinary fault to the rarest. A pause that needs "timers first" is rarer than all of
- * them, and a fault that must last for minutes is rarer still. */
+/* The rows go from the most ordinary fault to the rarest. A pause is rarer than all of them if the node must then
+ * handle its timers before its messages. A fault that must last for minutes is rarer still, and several faults are
+ * the rarest. A crash is the plainest way to leave work half done, so it comes right after "no fault". */
 static uint32_t rarity(enum row row, const struct check_cell *example)
 {
     if (row >= ROW_OWN_FAULTS)
@@ -75,7 +76,7 @@ const struct requirement *answer_next_broken(const struct answer *a, const struc
 
 rule_set answer_bugs_left(const struct answer *a)
 {
-    rule_set broken = a->bugs_seen;
+    rule_set broken = a->bugs_seen; /* a violation without harm breaks no requirement, but shows the bug too */
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
         broken |= r->state == REQUIREMENT_BROKEN ? r->wanted : 0;
     return broken & a->bugs;
@@ -84,25 +85,28 @@ rule_set answer_bugs_left(const struct answer *a)
 bool answer_has_same_bug(const struct design *d, uint32_t rule)
 {
     const struct answer *a = d->answer;
-    row_set rows = 0;
+    row_set breaking_rows = 0;
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
-        rows |= r->state == REQUIREMENT_BROKEN && r->wanted == RULE_BIT(rule) ? ROW_BIT(r->row) : 0;
+        breaking_rows |= r->state == REQUIREMENT_BROKEN && r->wanted == RULE_BIT(rule) ? ROW_BIT(r->row) : 0;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
-        const bool breaks = rows >> row & 1 || d->cell[row].rule_bit == RULE_BIT(rule);
-        if (breaks && (row == ROW_NONE || row_kinds(row) & a->bug_kinds))
+        const bool breaks_rule = breaking_rows >> row & 1 || d->cell[row].rule_bit == RULE_BIT(rule);
+        const bool has_kind_of_files_faults = row_kinds(row) & a->bug_kinds;
+        if (breaks_rule && (row == ROW_NONE || has_kind_of_files_faults))
             return true;
     }
-    return a->bugs_replayed >> rule & 1;
+    const bool files_faults_break_rule = a->bugs_replayed >> rule & 1;
+    return files_faults_break_rule;
 }
 
 enum requirement_state answer_of_bug(const struct answer *a, uint32_t rule)
 {
-    uint32_t states = 0;
+    uint32_t states = 0; /* a bit for the state of each requirement of this rule */
     for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
         states |= r->wanted == RULE_BIT(rule) ? 1U << r->state : 0;
     if (answer_bugs_left(a) >> rule & 1)
         return REQUIREMENT_BROKEN;
-    return states == 1U << REQUIREMENT_HOLDS ? REQUIREMENT_HOLDS : REQUIREMENT_UNDECIDED;
+    const bool all_hold = states == 1U << REQUIREMENT_HOLDS;
+    return all_hold ? REQUIREMENT_HOLDS : REQUIREMENT_UNDECIDED;
 }
 
 bool requirement_break(struct requirement *r, enum row row, const struct check_cell *example)

@@ -3,7 +3,8 @@
  * requirements.c - finds the rules that apply to a design, and those that a replay breaks: see requirements.h.
  *
  * The list has the file's own rules, and the built-in rules that apply. For example, no-lost-job is listed only if some
- * program claims jobs. An unlisted rule is judged all the same, and joins the list if it breaks.
+ * program claims jobs. An unlisted rule is judged all the same, and joins the list if it breaks. So a short list
+ * hides no harm. But only a listed requirement can be "not tested", which keeps a design from being SAFE.
  */
 #include "fuzz/check/answer/requirements.h"
 
@@ -40,13 +41,15 @@ static struct requirement *listed(struct answer *a, struct requirement r)
 
 static struct requirement of_always(const struct expectation *e)
 {
-    return (struct requirement){.topic = TOPIC_LINE, .wanted = ALWAYS_WANTED, .rule = "always", .line = e->line};
+    return (struct requirement){
+        .source = SOURCE_STATED, .topic = TOPIC_LINE, .wanted = ALWAYS_WANTED, .rule = "always", .line = e->line};
 }
 
 static struct requirement of_own_line(const struct model_plan *p, const struct own_line *l)
 {
     const char *rule = rule_of(p, l->rule)->name;
-    return (struct requirement){.topic = strcmp(rule, END_RULE) == 0 ? TOPIC_LINE : TOPIC_RULE,
+    return (struct requirement){.source = SOURCE_STATED,
+                                .topic = strcmp(rule, END_RULE) == 0 ? TOPIC_LINE : TOPIC_RULE,
                                 .wanted = UINT64_C(1) << l->rule,
                                 .rule = rule,
                                 .line = l->line};
@@ -104,7 +107,8 @@ static struct uses find_uses(const struct design *d)
         }
         if (step_is(k, HAS_SIDE_EFFECT) && (k->expr != NONE32 || u.queue.any))
             watch(&u.keyed_effect, names[k->text]);
-        u.reads |= k->origin == 0 && step_is(k, READS_DATA);
+        const bool is_from_protocol = k->origin != 0; /* and so not written by the user */
+        u.reads |= !is_from_protocol && step_is(k, READS_DATA);
     }
     for (uint32_t i = 0; i < p->n_replica_sets; i++)
         watch(&u.server, names[p->replica_sets[i].name]);
@@ -119,7 +123,7 @@ static struct watched watched_by(const struct design *d, const struct uses *u, u
 {
     const struct result_scope *scope = result_scope(d->judge);
     const struct model_plan *p = &d->c->model;
-    if (p->leadership != 0) {
+    if (p->leadership != 0) { /* some step is `lead`. It takes the lock with the index leadership - 1 */
         bool has_terms = !p->locks[p->leadership - 1].tokenless;
         if ((rule == INV_NO_STALE_WRITE && u->writes) || (rule == INV_ONE_LEADER_PER_TERM && has_terms) ||
             (rule == INV_SINGLE_PRIMARY && (!has_terms || p->effects > 0)))
@@ -143,7 +147,7 @@ static struct watched watched_by(const struct design *d, const struct uses *u, u
     case INV_ASSERTION: return (struct watched){plan_states(p) >> rule & 1, NULL};
     case INV_RIGHT_RESULT: return (struct watched){false, NULL}; /* its parts are listed instead */
     case INV_WHOLE_WORK: return (struct watched){scope->judges_whole_work, NULL};
-    default: return (struct watched){d->c->signs >> rule & 1, NULL};
+    default: return (struct watched){d->c->signs >> rule & 1, NULL}; /* the case names it, as in `holds and RULE` */
     }
 }
 
@@ -156,7 +160,8 @@ static void list_results(const struct design *d, const struct uses *u, struct an
         (void)listed(a, of_rule(INV_RIGHT_RESULT, TOPIC_ONE_LEADER, NULL));
     for (uint32_t i = 0; i < result_subjects(d->judge); i++) {
         result_subject(d->judge, i, &s);
-        if (s.left_out == LEFT_IN && !s.is_queue && !s.expires)
+        const bool is_compared = s.left_out == LEFT_IN;
+        if (is_compared && !s.is_queue && !s.expires)
             (void)listed(
                 a, of_rule(INV_RIGHT_RESULT, s.is_effect ? TOPIC_EFFECT : TOPIC_DATA, d->c->sim.names->text[s.owner]));
     }
@@ -246,7 +251,9 @@ bool mark_broken(struct answer *a, const struct design *d, enum row row, const s
         /* A replay knows no excuse for a fault that never ends. So only the search can say that it loses a job,
          * or breaks a rule of the file. */
         const char *name = rule_of(&x.c->model, rule)->name;
-        bool counts = (rule < INVARIANTS && rule != INV_NO_LOST_JOB) || RULE_BIT(rule) == cell->rule_bit ||
+        const bool may_have_excuse = rule >= INVARIANTS || rule == INV_NO_LOST_JOB;
+        const bool is_reported_by_search = RULE_BIT(rule) == cell->rule_bit;
+        bool counts = !may_have_excuse || is_reported_by_search ||
                       (strcmp(name, END_RULE) == 0 && all_faults_have_ended(&x));
         if ((x.harms >> rule & 1 && counts && cell->kind == CELL_HARM) ||
             (rule == INV_WHOLE_WORK && cell->kind == CELL_HALF_DONE))

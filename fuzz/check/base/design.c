@@ -141,24 +141,37 @@ static uint64_t hash_but_gates(const struct design *d, uint64_t h, const char *l
     return h;
 }
 
-/* Hashes the printed case, without its name and its comments. */
+/* Adds one line of a printed case to h. The printer keeps the user's comments. A comment behind a step is hashed with
+ * it, because a `#` may also be part of a string or of a count such as `#2`. */
+static uint64_t hash_line(const struct design *d, uint64_t h, const char *line, bool with_gates)
+{
+    const char first = line[strspn(line, " ")];
+    const bool is_blank_or_comment = first == '\n' || first == '#';
+    if (is_blank_or_comment)
+        return h;
+    const bool is_case = strncmp(line, "case ", strlen("case ")) == 0;
+    if (is_case) { /* its name is left out */
+        line += strlen("case ");
+        line += strcspn(line, " \n");
+    }
+    size_t length = strcspn(line, is_case ? "#\n" : "\n");
+    while (length > 0 && line[length - 1] == ' ')
+        length--;
+    return is_case && !with_gates ? hash_but_gates(d, h, line, length) : hash_step(h, hash_bytes(line, length));
+}
+
+/* Designs with the same hash share a verdict. So it may leave out only what cannot change a run, such as the name of
+ * the case. To hash too much only costs a second search. */
 static uint64_t hash_case(const struct design *d, bool with_gates)
 {
     size_t n;
     char *text = scenario_print_found(d->bare, d->case_index, &(struct finding){.claim = "holds"}, &n);
+    if (text == NULL)
+        return d->case_index + UINT64_C(1); /* it differs from the other cases of its file */
+    /* The printed claim is only "holds". It lacks the further rules that the case names, as in `holds and RULE`. */
     uint64_t h = d->c == NULL ? 0 : d->c->signs;
-    for (const char *line = text; line != NULL && *line != '\0'; line += strcspn(line, "\n") + 1) {
-        char first = line[strspn(line, " ")];
-        bool is_case = strncmp(line, "case ", 5) == 0;
-        line += is_case ? 5 + strcspn(line + 5, " \n") : 0;
-        size_t length = strcspn(line, is_case ? "#\n" : "\n");
-        while (length > 0 && line[length - 1] == ' ')
-            length--;
-        if (first == '#' || first == '\n')
-            continue;
-        h = is_case && !with_gates ? hash_but_gates(d, h, line, length) : hash_step(h, hash_bytes(line, length));
-    }
-    h = text == NULL ? d->case_index + UINT64_C(1) : h; /* an unprintable case gets its own column */
+    for (const char *line = text; line < text + n; line += strcspn(line, "\n") + 1)
+        h = hash_line(d, h, line, with_gates);
     free(text);
     return h;
 }
@@ -168,15 +181,22 @@ uint64_t design_hash(const struct design *d) { return hash_case(d, true); }
 struct design_kin design_kin(const struct design *d)
 {
     const struct compiled *c = d->c;
-    struct design_kin kin = {0};
-    if (c != NULL)
-        kin = (struct design_kin){hash_case(d, false),   c->model.removed,   c->model.off_for_all,
-                                  c->model.off_for_some, design_harms(d, c), design_lesser(d, c)};
-    if (kin.hash != 0 && gates_only_assumed(&c->model) != 0) /* with the same safeguards, it has more faults */
-        kin.hash = hash_step(kin.hash, LOSING_MEMORY);
-    if (kin.hash != 0 && d->judge != NULL) /* the gates that this has asked for are not among those of a cell */
-        kin.hash = hash_step(kin.hash, result_hash_of_unsettled(d->judge));
-    return kin;
+    if (c == NULL)
+        return (struct design_kin){0};
+    /* Kin share a cell if its search has asked for no gate in which they differ. But gates also act in two ways of
+     * which no search knows, so these go into the hash. */
+    uint64_t hash = hash_case(d, false);
+    const bool has_more_faults = gates_only_assumed(&c->model) != 0; /* a table may lose its memory */
+    if (has_more_faults)
+        hash = hash_step(hash, LOSING_MEMORY);
+    if (d->judge != NULL) /* it has found out which data never stops changing, by runs of its own */
+        hash = hash_step(hash, result_hash_of_unsettled(d->judge));
+    return (struct design_kin){.hash = hash,
+                               .removed = c->model.removed,
+                               .off_for_all = c->model.off_for_all,
+                               .off_for_some = c->model.off_for_some,
+                               .harms = design_harms(d, c),
+                               .lesser = design_lesser(d, c)};
 }
 
 bool design_has_subject(const struct design *d)

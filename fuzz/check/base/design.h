@@ -4,6 +4,9 @@
  *
  * For example, a file with the cases `today` and `fenced` has two designs, and each gets a cell for each kind of fault.
  * Cases that differ only in their faults are one design. fuzz/check/check.h has the overview.
+ *
+ * A *gate* is a safeguard that a case can switch on or off, as in `with store-token`. Designs that differ only in their
+ * gates are *kin*.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_BASE_DESIGN_H
 #define FENCEPOST_FUZZ_CHECK_BASE_DESIGN_H
@@ -101,7 +104,7 @@ struct design_file {
 };
 struct design_file design_with_lines(const struct design *d, const struct check_cell *cell, struct diags *diags);
 
-/* Two designs with the same hash are the same. 0: no memory. */
+/* Two designs with the same hash are the same. */
 uint64_t design_hash(const struct design *d);
 struct design_kin design_kin(const struct design *d);
 /* Whether it has a lock, a job, or anything to harm. */

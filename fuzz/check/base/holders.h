@@ -19,7 +19,8 @@ ns lease_of(const struct model_plan *p, struct sim *s, uint32_t resource);
 /* The fault whose takeover or outage this row measures. */
 enum fault_kind fault_of_measurement(enum row row);
 /* Adds a fault that never ends to the space: a crash, a pause, or a cut from all other machines. It returns the fault
- * for a struct step; NONE32: there is no room for it. */
+ * for a struct step; NONE32: there is no room for it, or nobody to cut off. Each call replaces the fault of the last
+ * one, but uses up more of sp->ids. With `spares_workers`, a cut leaves the links to the workers intact. */
 uint32_t endless_fault(struct space *sp, enum fault_kind kind, uint16_t victim, bool spares_workers);
 /* `dated` is a fault whose address is its time. It must outlive the run. */
 void begin_with_fault(struct run *r, struct step *dated);

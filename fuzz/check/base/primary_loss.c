@@ -27,7 +27,8 @@ static void find_moments(struct primary_loss *t)
     t->failed |= !run_play(t->r, &(struct run_options){0});
     const struct record *trace = sim_trace(t->r->sim, &n);
     for (const struct record *r = trace; r < trace + n; r++) {
-        if (r->verb != V_CONFIRMS || r->object == NONE16)
+        const bool confirms_write_of_client = r->verb == V_CONFIRMS && r->object != NONE16;
+        if (!confirms_write_of_client)
             continue;
         t->moment[writes < WRITES_MAX ? writes : WRITES_MAX / 2 + writes % (WRITES_MAX / 2)] = r->at + 1;
         writes++;
@@ -51,7 +52,7 @@ bool primary_loss_begin(struct primary_loss *t, enum fault_kind kind, const stru
 {
     t->sp->ids_used = t->ids;
     uint32_t fault = endless_fault(t->sp, kind, process_of_replica(&t->sp->c.model, set->first), spares_workers);
-    t->step = (struct step){(uint64_t)at, fault, STEP_DATED, 0};
+    t->step = (struct step){.address = (uint64_t)at, .fault = fault, .at = STEP_DATED};
     if (fault != NONE32 && at < t->sp->c.sim.horizon)
         begin_with_fault(t->r, &t->step);
     return fault != NONE32 && at < t->sp->c.sim.horizon;

@@ -16,16 +16,16 @@
  * or else a split-brain. */
 static void choose_findings(const struct check_cell *cell, uint64_t harms, uint64_t lesser, struct cell_run *out)
 {
-    rule_set worse = UINT64_MAX;
+    rule_set would_replace_lesser = UINT64_MAX; /* the rules that are worse than out->lesser; at first, all */
     out->harms = out->r->judgement.harms & harms;
     for (uint32_t i = 0; i < out->r->n_violations; i++) {
         const struct run_finding *f = &out->r->judgement.finding[i];
         if (f->severity == SEVERITY_HARM) {
             if (harms >> f->rule & 1 && (out->harm == NONE32 || RULE_BIT(f->rule) == cell->rule_bit))
                 out->harm = i;
-        } else if ((lesser | harms) >> f->rule & 1 && worse >> f->rule & 1) {
+        } else if ((lesser | harms) >> f->rule & 1 && would_replace_lesser >> f->rule & 1) {
             out->lesser = i;
-            worse = wanted_past_lesser(UINT64_MAX, RULE_BIT(f->rule));
+            would_replace_lesser = wanted_past_lesser(UINT64_MAX, RULE_BIT(f->rule));
         }
     }
     out->always_false = out->harms & ALWAYS_WANTED && out->r->n_misses > 0;
@@ -54,10 +54,12 @@ struct cell_run design_replay(const struct design *d, const struct check_cell *c
     struct cell_run x = design_compile(d, cell);
     if (x.c == NULL)
         return x;
+    /* The run is judged as the search has judged it. With these `signs`, its final data counts although the case may
+     * not ask for that. The `leeway` says how to judge the file's lines if the search has moved the end or a start. */
     x.r = REPLAY(
         CASE_COMPILED(x.c),
         .rules = {.is_changed = true, .signs = RULES_OF_RESULTS, .leeway = cell->own_faults ? NULL : &cell->leeway});
-    if (x.r != NULL)
+    if (x.r != NULL) /* the `unjudged` rules break by the order of the example's starts alone */
         choose_findings(cell, design_harms(d, x.c) & ~cell->unjudged, design_lesser(d, x.c), &x);
     return x;
 }
@@ -103,7 +105,7 @@ void judge_cell(const struct design *d, struct check_cell *cell)
 {
     struct cell_run x = design_replay(d, cell);
     cell->kind = cell_run_kind(&x);
-    cell->why = x.r == NULL ? OPEN_BY_MEMORY : OPEN_BY_LIMIT;
+    cell->why = x.r == NULL ? OPEN_BY_MEMORY : OPEN_BY_LIMIT; /* it counts only if the cell is undecided */
     cell->stop.limits = x.r == NULL ? 0 : run_stop(x.r);
     cell->faults = count_faults(x.c);
     const bool is_own_run = cell->own_faults && x.r != NULL;

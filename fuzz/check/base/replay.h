@@ -3,6 +3,10 @@
  * replay.h - plays the example of a cell as a plain run, as the user would with `--only`, and says what it breaks.
  *
  * One run can show harm, but never that there is none. So the best that a replay gives is CELL_NO_HARM_SEEN.
+ *
+ * A *cell* is the result for one kind of fault (cell.h). Its example is a few lines of the scenario language, or else
+ * the faults of the file itself. *Harm* is a violation that makes the design unsafe. A *lesser* finding does not: it is
+ * half-done work, or two holders that hurt no data. A set of rules has a RULE_BIT() for each.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_BASE_REPLAY_H
 #define FENCEPOST_FUZZ_CHECK_BASE_REPLAY_H

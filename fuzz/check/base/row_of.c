@@ -3,6 +3,11 @@
  * row_of.c - assigns each fault to a row of the table (row_faults.h), by its symptom in fault_table and by its
  * victim: a worker, the initial primary, or another server. It also tells, without a search, which rows a file leaves
  * empty.
+ *
+ * An empty row is not searched, so the dangerous error is to call a row empty that has a fault. CELL_UNDECIDED here
+ * means that the row has to be searched. Plain `may` lines (n_mays) replace the default faults, and `may also` lines
+ * add to them. n_allowing() counts both. A fault has its victims in the list `a`. A fault of a link has its senders
+ * there, and its receivers in `b`.
  */
 #include "fuzz/check/base/row_of.h"
 
@@ -27,8 +32,9 @@ static bool cuts_primary_off(const struct model_plan *p, const struct fault_plan
 
 static enum row row_of_fault(const struct model_plan *p, const struct fault_plan *f, uint16_t victim, bool cuts_primary)
 {
-    bool worker = victim != NONE16 && is_worker(p, victim) && !process_serves(p, victim),
-         primary = is_on_primary(p, victim);
+    /* A node that a `served by` line names counts as a server. */
+    const bool worker = victim != NONE16 && is_worker(p, victim) && !process_serves(p, victim);
+    const bool primary = is_on_primary(p, victim);
     switch ((enum fault_symptom)fault_table[f->kind].symptom) {
     case SYMPTOM_HANG:
         if (worker)
@@ -69,6 +75,8 @@ enum row row_of_written(const struct model_plan *p, const struct fault_plan *f)
     return row_of_fault(p, f, f->a.n > 0 && !cuts ? p->sim->ids[f->a.first] : NONE16, cuts && cuts_primary_off(p, f));
 }
 
+/* Whether a file without `may` lines gets the faults of this row. It gets a timeout of a side effect, a deployment or
+ * an exception only if its programs show that they expect one, as with a handler for SIGTERM. */
 static bool is_tried_by_default(const struct compiled *c, enum row row)
 {
     if (row == ROW_RESET)
@@ -84,6 +92,7 @@ static bool is_tried_by_default(const struct compiled *c, enum row row)
 
 enum finding_kind empty_row_kind(const struct compiled *c, enum row row)
 {
+    /* This relies on the order of enum row. Without any server, these rows are absent whatever the lines say. */
     bool of_servers = row >= ROW_SERVER_HANGS && row != ROW_WORKER_CLOCK && !row_is_of_handlers(row);
     return restricts_faults(c) && is_tried_by_default(c, row) && (!of_servers || c->model.n_services > 0)
                ? CELL_NOT_TRIED
@@ -95,6 +104,8 @@ enum finding_kind empty_row_kind(const struct compiled *c, enum row row)
 static bool may_reaches_row(const struct compiled *c, const struct fault_plan *may, enum row row)
 {
     const struct sim_plan *plan = &c->sim;
+    /* A line also allows milder faults, which may be in another row. A crash that loses the disk allows a plain crash,
+     * and a cut may or may not cut the primary off. So the worst and the mildest fault are both tried. */
     struct fault_plan mild = *may;
     mild.kind = may_kind(may->kind);
     mild.losing = LOSING_VOLATILE;

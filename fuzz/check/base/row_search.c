@@ -9,13 +9,14 @@
 void explore_row(struct row_search *search, struct explore_options o, struct explored *out)
 {
     const bool is_sample = o.offers != NULL;
-    if (is_sample && !shortcut_is_on(SWITCH_SAMPLES)) {
+    if (is_sample && !shortcut_is_on(SWITCH_SAMPLES)) { /* tests do this, to see what the full search finds by itself */
         *out = (struct explored){.end = EXPLORE_COMPLETE, .rest = EXPLORE_COMPLETE};
         return;
     }
     o.faults = search->row == ROW_NONE ? 0 : 1;
     o.memory = STATE_BYTES;
-    o.only = search->offers;
+    o.only = search->offers; /* unlike o.offers, this still allows a proof, for these offers */
+    /* A range is a duration such as 1s..3s. The search of ROW_NONE varies each use of one, so no other has to. */
     o.skips_ranges = search->row != ROW_NONE;
     if (o.work == 0 || o.work >= search->work_left)
         o.work = search->work_left + 1; /* to explore(), 0 would mean no limit */
@@ -52,6 +53,7 @@ struct step step_shifted(const struct space *sp, struct step step, ns later, ns 
         if (start > 0 && start <= sp->last_start)
             step.address = (uint64_t)start;
     }
+    /* A fault that never ends is longer than offer->most, and the size of a clock's drift is a rate. */
     const bool has_length = length <= offer->most && !(fault_table[offer->kind].sizes & SIZE_RATE);
     if (has_length && length + longer > 0 && length + longer <= offer->most)
         step.size = length + longer;

@@ -3,6 +3,10 @@
  * row_search.h - what every search of one row needs: the faults to try, the rules to watch, and the cell to fill.
  *
  * prove/row.c sets one up for each row and timing, and lends it to hunt/ and measure/.
+ *
+ * A *row* is one kind of fault, such as "a worker pauses", and its *cell* is its result. An *offer* is one fault that a
+ * search may inject. A *schedule* lists the *steps* of one run: its choices of timing, and its faults. A *dated* step
+ * has its time as its `address`. *Work* is the cost of a search, counted in events.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_BASE_ROW_SEARCH_H
 #define FENCEPOST_FUZZ_CHECK_BASE_ROW_SEARCH_H
@@ -50,7 +54,8 @@ static inline bool is_harmful(const struct row_search *search, const struct coun
     return run->found && culprit_bit(run->culprit) & search->harms;
 }
 
-/* Like explore(), with one fault of the row. It counts the work, and o.work 0 stands for all that is left. */
+/* Like explore(), with one fault of the row. It counts the work, and o.work 0 stands for all that is left. With
+ * o.offers it is a sample: it tries only those offers, and proves nothing if it finds no harm. */
 void explore_row(struct row_search *search, struct explore_options o, struct explored *out);
 /* Plays one schedule. Its counterexample is the first violation of search->player->wanted. */
 struct counterexample play_schedule(const struct row_search *search, const struct schedule *schedule);

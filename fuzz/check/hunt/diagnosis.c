@@ -13,6 +13,7 @@ struct diagnosis design_diagnose(const struct design *d, const struct check_cell
     static struct diags diags;
     const struct change change = {.half_done = true, .about = cell->rule_bit, .depth = EXPLAIN_CHAIN};
     struct diagnosis found = {.rule = NONE32};
+    /* An example with the file's own faults is a case of the file as written. Any other needs its lines added. */
     struct design_file file = cell->own_faults ? (struct design_file){0} : design_with_lines(d, cell, &diags);
     const struct scenario *s = cell->own_faults ? d->written : file.scenario;
     struct explanation *x = NULL;

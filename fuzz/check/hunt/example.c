@@ -26,11 +26,21 @@ static void add_bounds(struct check_cell *cell, struct player *player)
         (void)snprintf(text, sizeof text, "until %s", time + strlen("at "));
         cell_add_line(cell, text);
     }
-    for (uint32_t i = 0; bounds.records > 0 && i < 2; i++) {
-        (void)snprintf(text, sizeof text, "limit %s %u", i == 0 ? "events" : "records", (unsigned)bounds.records);
+    static const char *const limits[] = {"events", "records"}; /* both are raised to the same number */
+    for (size_t i = 0; bounds.records > 0 && i < sizeof limits / sizeof *limits; i++) {
+        (void)snprintf(text, sizeof text, "limit %s %u", limits[i], (unsigned)bounds.records);
         cell_add_line(cell, text);
     }
 }
+
+/* `slow X by D for T` has two numbers. Whether D is the one that the search varies. */
+static bool varies_delay(const struct fault_plan *fault)
+{
+    return fault_table[fault->kind].sizes == SIZE_BOTH && fault->sized != SIZE_LENGTH;
+}
+
+/* Whether T in `slow X by D for T` is a multiple of D, so that D cannot change by itself. */
+static bool length_follows_delay(const struct fault_plan *fault) { return fault->spans > 0; }
 
 void cell_take_schedule(struct check_cell *cell, struct player *player, const struct schedule *schedule)
 {
@@ -49,7 +59,7 @@ void cell_take_schedule(struct check_cell *cell, struct player *player, const st
         cell_add_line(cell, lines.line[i]);
         cell->breaks_tie |= step_varies_order(sp, lines.made.row[i]);
         cell->timers_first |= fault->order == RESUME_TIMERS_FIRST;
-        cell->lengths.is_delay |= fault_table[fault->kind].sizes == SIZE_BOTH && fault->sized != SIZE_LENGTH;
+        cell->lengths.is_delay |= varies_delay(fault);
     }
     found_free(&lines);
     add_bounds(cell, player);
@@ -113,14 +123,15 @@ struct lengths round_into_window(struct row_search *search, struct counterexampl
     const ns longest = offer_of(sp, fault->fault)->most;
     if (longest == 0 || step_size(sp, *fault) == NS_NEVER)
         return (struct lengths){0};
-    struct size_window window = {1, 0, false};
-    const bool has_window = schedule_window(search->player, &run->schedule, i, false, run->culprit, window_work(search),
-                                            &window);
+    struct size_window window = {.least = 1, .most = 0}; /* empty */
+    const bool by_start = false;
+    const bool has_window = schedule_window(search->player, &run->schedule, i, by_start, run->culprit,
+                                            window_work(search), &window);
     if (!has_window || window.least > window.most)
         return (struct lengths){0};
 
     fault->size = round_length_in(window, step_size(sp, *fault));
-    if (sp->faults[fault->fault].spans > 0) /* its length would have to change too */
+    if (length_follows_delay(&sp->faults[fault->fault]))
         return (struct lengths){0};
     /* A row may go further than this kind of fault does. What a longer one would do is then unknown. */
     const bool is_cut_off = window.most >= longest && window.most < search->cell->lengths.bound;
@@ -133,7 +144,7 @@ struct step *sized_step(const struct space *sp, struct schedule *schedule)
     if (i == schedule->n)
         return NULL;
     struct step *fault = &schedule->row[i];
-    return offer_of(sp, fault->fault)->most > 0 && sp->faults[fault->fault].spans == 0 ? fault : NULL;
+    return offer_of(sp, fault->fault)->most > 0 && !length_follows_delay(&sp->faults[fault->fault]) ? fault : NULL;
 }
 
 /* --- the better example -------------------------------------------------------------------------------------- */
@@ -144,7 +155,8 @@ static struct lengths overlap_of(struct lengths a, struct lengths b)
     return both.least <= both.most ? both : (struct lengths){0};
 }
 
-/* Replaces the cell's example by one whose final data is wrong too, if a quick search finds one. */
+/* Replaces the cell's example by one whose final data is wrong too, if a quick search finds one. The cell reports
+ * the first rule that the new run breaks, and its window has the lengths that both break it and leave wrong data. */
 static void prefer_wrong_result(struct row_search *search)
 {
     struct counterexample run = search_wrong_result(search);
@@ -168,7 +180,8 @@ void take_example(struct row_search *search, struct counterexample run)
     /* Such a rule can break in a run whose result happens to be right. */
     const bool may_leave_right_result = (culprit_bit(run.culprit) & rules_excused_by(WITH_ONLY_RESULT)) != 0;
     search->cell->lengths.window = round_into_window(search, &run);
-    if (is_excused_rule(run.culprit)) /* beside the window, another rule may be excused first */
+    /* An excused rule has broken without harm to the data. Beside the window, another rule may be excused first. */
+    if (is_excused_rule(run.culprit))
         search->cell->lengths.window.exact = false;
     take_finding(search, &run);
     const bool has_right_result = compares_results && search->player->run->result.kind < RESULT_WRONG;

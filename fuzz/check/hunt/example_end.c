@@ -22,6 +22,7 @@ static bool shows_the_same(const struct design *d, const struct check_cell *cell
     return again.kind == cell->kind && again.rule_bit == cell->rule_bit;
 }
 
+/* Whether a fault is not over at the end of the run, or a message arrives over a few round trips after that. */
 static bool fault_outlasts_run(const struct cell_run *x)
 {
     const ns end = x->c->sim.horizon;
@@ -40,6 +41,7 @@ static bool ends_during_fault(const struct design *d, const struct check_cell *c
     return is_during_fault;
 }
 
+/* A cell has its n_timing lines of timing first, and then its faults. `until` is the last line of the timing. */
 static bool has_until_line(const struct check_cell *cell)
 {
     return cell->n_timing > 0 && strncmp(cell->line[cell->n_timing - 1], "until ", strlen("until ")) == 0;
@@ -59,7 +61,9 @@ static ns end_of_result(const struct design *d, const struct check_cell *cell)
 static void set_until_line(struct check_cell *cell, ns end)
 {
     char date[48];
-    if (!has_until_line(cell) && cell->n_lines < CELL_LINES) {
+    if (!has_until_line(cell)) {
+        if (cell->n_lines == CELL_LINES) /* the example still breaks its rule, but its run ends before that shows */
+            return;
         memmove(cell->line[cell->n_timing + 1], cell->line[cell->n_timing],
                 (cell->n_lines++ - cell->n_timing) * sizeof *cell->line);
         cell->n_timing++;
@@ -100,8 +104,10 @@ void choose_end(const struct design *d, struct check_cell *cell)
     const bool has_finding = cell->kind == CELL_HARM || cell_is_lesser(cell->kind);
     if (has_finding && !still_shows_finding(d, &shorter))
         return;
+    /* The cell's second example, a fault at a later line, must work without `until` too. Else it is dropped. */
     if (shorter.by_line.latest[0] != '\0' && !shows_the_same(d, &shorter, shorter.by_line.latest))
         shorter.by_line.latest[0] = '\0';
+    /* Longer faults than the example's may still need the line, so the cell remembers it. */
     memcpy(shorter.lengths.window_end, cell->line[cell->n_timing - 1], sizeof shorter.lengths.window_end);
     *cell = shorter;
 }

@@ -19,31 +19,44 @@
 
 #define FAULTS_TRIED 12 /* at each release */
 
+/* Whether the step may free a lock without checking who holds it. A needless "yes" costs only time, because each
+ * example is replayed and diagnosed. A wrong "no" loses an example. */
 static bool may_free_any_holder(const struct model_plan *p, const struct instr *k)
 {
-    if (k->op == OP_RELEASE)
-        return p->removed >> GATE_RELEASE_TOKEN & 1 || (is_custom(p, k->lock) && p->has_own_protocol);
-    if (k->origin != 0 || !step_writes_rows(k) || p->tables[k->table].kind != TABLE_LOCK || !statement_gives_up(p, k))
+    if (k->op == OP_RELEASE) {
+        const bool owner_check_is_off = p->removed >> GATE_RELEASE_TOKEN & 1; /* `without release-token` */
+        const bool may_be_users_protocol = is_custom(p, k->lock) && p->has_own_protocol;
+        return owner_check_is_off || may_be_users_protocol;
+    }
+    /* Otherwise it must be a statement of the user's that deletes a row of a lock table, or clears its owner. */
+    const bool is_from_protocol = k->origin != 0;
+    if (is_from_protocol || !step_writes_rows(k) || p->tables[k->table].kind != TABLE_LOCK || !statement_gives_up(p, k))
         return false;
     return !statement_asks_for_holder(p, k);
 }
 
-/* The last ones that the search has played. It goes backwards in time, so these have most holders still to come. */
+/* A ring buffer of the last pauses and delays that the search has played. The search goes backwards in time, so these
+ * have most holders still to come. `n` counts all that were put in. */
 struct long_faults {
     const struct space *sp;
     uint32_t n;
     struct schedule schedule[FAULTS_TRIED];
 };
 
+/* explore() calls it after each run. It always returns true, so that the search goes on. */
 static bool keep_schedule(void *context, const struct schedule *schedule)
 {
     struct long_faults *found = context;
-    const uint32_t kind = schedule->n == 1 ? found->sp->faults[schedule->row[0].fault].kind : FAULTS;
-    if ((kind == FAULT_PAUSE || kind == FAULT_DELAY) && !step_is_dated(schedule->row))
+    if (schedule->n != 1)
+        return true;
+    const uint32_t kind = found->sp->faults[schedule->row[0].fault].kind;
+    const bool strikes_at_event = !step_is_dated(schedule->row); /* and not at a time */
+    if ((kind == FAULT_PAUSE || kind == FAULT_DELAY) && strikes_at_event)
         found->schedule[found->n++ % FAULTS_TRIED] = *schedule;
     return true;
 }
 
+/* A copy of the row's cell with this schedule as its example. It names no rule, so a diagnosis may be about any. */
 static struct check_cell lines_of(struct row_search *search, const struct schedule *s)
 {
     struct check_cell lines = *search->cell;
@@ -84,6 +97,7 @@ static struct side_example shorten_to_takeover(struct row_search *search, struct
     struct step *step = sized_step(search->sp, &s);
     struct check_cell lines = lines_of(search, &s);
     struct cell_run x = design_replay(search->d, &lines);
+    /* A fault whose line begins with `after EVENT`, and not `before EVENT`, cannot hold that event up. */
     const bool comes_too_late = x.r == NULL || (x.c->sim.n_triggers > 0 && !x.c->sim.triggers->before);
     const ns takeover = step == NULL || comes_too_late ? 0 : time_to_takeover(x.r);
     cell_run_free(&x);

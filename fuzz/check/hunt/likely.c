@@ -84,6 +84,7 @@ struct quick_result search_likely_faults(struct row_search *search)
     result.harm = search_brief_faults(search);
     if (result.harm.found)
         return result;
+    /* `likely` tries only the harshest faults, and only around writes and side effects. */
     const struct explored near_writes = explore_fixed_lengths(
         search, (struct explore_options){.wanted = search->harms, .likely = true, .work = NEAR_WRITES_WORK});
     result.harm = counterexample_of(&near_writes);

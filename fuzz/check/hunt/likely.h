@@ -5,6 +5,8 @@
  * A sweep tries every length of a fault, and may take long to come to one that plainly fails. These searches try a few
  * fixed lengths instead: those of the *frozen menu* (fuzz/schedules/space.h), which come from the design's timers.
  * Their findings have round numbers. Finding nothing proves nothing.
+ *
+ * An *offer* is one fault that a search may choose. *Work* is the cost of a search, counted in simulated events.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_HUNT_LIKELY_H
 #define FENCEPOST_FUZZ_CHECK_HUNT_LIKELY_H

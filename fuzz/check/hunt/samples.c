@@ -3,6 +3,16 @@
  * samples.c - draws random faults, and plays them until one does harm or the work runs out: see samples.h.
  *
  * A single fault is drawn as a pair: one of the row's faults, and one decision point of the run without faults.
+ *
+ * Words (fuzz/schedules/space.h has more):
+ *     offer           one fault or choice of timing that a search may use. Offer i is sp->faults[sp->own + i]. They are
+ *                     sorted: faults first, phases from sp->first_phase on, and late starts from sp->first_late on
+ *     decision point  a place in a run at which a fault can strike, such as just before a write
+ *     phase           a later start of a periodic node, within its period
+ *     harm by order   harm that stays when a late worker and its rivals for a lock or job all start equally late. The
+ *                     file may mean its order, as with a report that reads a total at 10s, so that is no finding
+ *     second search   one that skips idle polls or repeated situations of a loop, and so is not exact
+ *     work            a cost in simulated events. d->o->work / SHARE_X is the part of the budget that X gets
  */
 #include "fuzz/check/hunt/samples.h"
 
@@ -32,7 +42,9 @@ static bool note_harm_by_order(struct search_reach *reached, struct player *p, s
     char *text = reached->assumed_start.line;
     struct found_lines lines;
     reached->broken_by_order |= reported_rule_bit(culprit);
-    if (p->sp->c.confirmed >> DOUBT_TOGETHER & 1 || reached->assumed_start.broken != 0)
+    const bool file_confirms_order = p->sp->c.confirmed >> DOUBT_TOGETHER & 1;
+    const bool has_example = reached->assumed_start.broken != 0;
+    if (file_confirms_order || has_example)
         return true;
     const bool has_lines = found_lines(p, &s, &lines);
     for (size_t i = 0, n = 0; i < lines.n && n < CELL_LINE_BYTES; i++)
@@ -58,6 +70,7 @@ static struct counterexample without_needless_faults(struct row_search *search, 
     return run;
 }
 
+/* Whether the last run came to its end and got a verdict. Only such a run may be counted as harmless. */
 static bool was_judged(const struct player *p) { return p->whole && p->run->result.kind != RESULT_NOT_COMPARED; }
 
 struct several_faults {
@@ -84,6 +97,7 @@ void sample_several_faults(struct row_search *search)
         return;
     sp->at_most = sp->at_most < SAMPLED_FAULTS ? sp->at_most : SAMPLED_FAULTS;
     sp->draws_starts = sp->passes_over_order = true;
+    /* The arms are the strategies of the fuzzer: the usual ones, except that for single faults. */
     const struct search_options o = {.seed = 1,
                                      .schedules = SAMPLES,
                                      .arms = PORTFOLIO & ~(1U << ARM_SINGLE),
@@ -135,7 +149,8 @@ static struct fault_sampler sampler_new(struct space *sp, enum row row, const ui
     struct fault_sampler sampler = {.sp = sp, .cell = cell, .calm = player_new(sp, 0), .random_state = row};
     for (uint32_t offer = 0; offer < n_fault_offers(sp); offer++) {
         const bool is_allowed = only == NULL || only[offer / 64] >> offer % 64 & 1;
-        if (is_allowed && sp->offers[offer].last && row_of(sp, offer) == row)
+        const bool stands_for_all_sizes = sp->offers[offer].last; /* the others are fixed sizes of such an offer */
+        if (is_allowed && stands_for_all_sizes && row_of(sp, offer) == row)
             sampler.offer[sampler.n_offers++] = (uint16_t)offer;
     }
     if (sampler.calm != NULL)
@@ -167,7 +182,7 @@ static bool draw_fault(struct fault_sampler *sampler, struct step *out)
     const struct space *sp = sampler->sp;
     const uint32_t offer = sampler->offer[draw_below(sampler, sampler->n_offers)];
     const struct choice_point *point = &sampler->calm->points[draw_below(sampler, sampler->n_points)].p;
-    *out = (struct step){point->address, sp->own + offer, 0, 0};
+    *out = (struct step){.address = point->address, .fault = sp->own + offer};
     if (sp->offers[offer].swept && sp->offers[offer].most > 0)
         out->size = draw_length(sampler, sp->offers[offer].most);
     return space_offers(sp, point, offer);
@@ -223,6 +238,7 @@ static struct counterexample play_ties(struct fault_sampler *sampler, struct row
         struct schedule schedule = {.n = search->row != ROW_NONE};
         if (schedule.n > 0 && !draw_fault(sampler, &schedule.row[0]))
             continue;
+        /* This seed makes some messages of the next run a few nanoseconds late. 0 would turn that off. */
         p->late_messages = sample_hash(sampler->random_state, played++) | 1;
         if (!player_play(p, &schedule))
             break;
@@ -267,7 +283,7 @@ static struct step nth_start(const struct space *sp, struct ids offers, uint32_t
     const ns least = offer >= sp->first_late ? written_start(&sp->c.sim, sp->offers[offer].victim) : 0;
     const ns span = sp->offers[offer].most - least, thousandths = (ns)(i / offers.n + 1) * 618 % 1000;
     const ns delay = round_near(span / 1000 * thousandths, span / 400);
-    return (struct step){0, sp->own + offer, STEP_DATED, delay > 0 ? least + delay : 0};
+    return (struct step){.fault = sp->own + offer, .at = STEP_DATED, .size = delay > 0 ? least + delay : 0};
 }
 
 static bool breaks_with_start(struct fault_sampler *sampler, struct player *p, struct step start)
@@ -331,6 +347,7 @@ struct step sample_starts(const struct design *d, enum row row, struct space *sp
 {
     const struct ids offers = {sp->first_late, late_message_offer(sp) - sp->first_late};
     struct step start = {0};
+    /* A finding counts only if it does harm, is still there when the run has settled, and is not due to the order. */
     space_count_only_harm(sp, harms);
     sp->settling = SETTLES_FINDINGS;
     sp->passes_over_order = true;

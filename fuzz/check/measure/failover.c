@@ -15,13 +15,15 @@
 
 /* --- how long writes fail ------------------------------------------------------------------------------ */
 
+/* Strikes the first primary of this replica set at that time. The cell keeps the longest outage so far. */
 static void time_outage(struct primary_loss *t, enum fault_kind kind, uint32_t set, ns at, struct check_cell *cell)
 {
     const struct replica_set *plan = &t->sp->c.model.replica_sets[set];
     struct run *r = t->r;
+    const bool spares_workers = false; /* a cut separates the primary from the workers too */
     bool works = false;
-    do {
-        if (!primary_loss_begin(t, kind, plan, at, false))
+    do { /* again only if the run has outgrown its trace */
+        if (!primary_loss_begin(t, kind, plan, at, spares_workers))
             return;
         for (bool more = true; more && !works;) {
             more = run_step(r);
@@ -67,11 +69,13 @@ static bool loses_more(const struct run *r, struct check_cell *cell)
 static void count_losses(struct primary_loss *t, const struct replica_set *set, ns at, struct check_cell *cell)
 {
     static const enum fault_kind kinds[] = {FAULT_CRASH, FAULT_CUT, FAULT_PAUSE};
+    const bool spares_workers = true; /* they can still write to a primary that is cut off */
     for (uint32_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
-        if (primary_loss_play(t, kinds[i], set, at, true) && loses_more(t->r, cell))
+        if (primary_loss_play(t, kinds[i], set, at, spares_workers) && loses_more(t->r, cell))
             cell_add_dated(cell, t->sp, t->step);
 }
 
+/* The harmful examples of the rows of single faults may lose more writes, so they are replayed too. */
 static void count_found_losses(const struct design *d, struct check_cell *cell)
 {
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
@@ -79,7 +83,8 @@ static void count_found_losses(const struct design *d, struct check_cell *cell)
         if (found->kind != CELL_HARM)
             continue;
         struct cell_run x = design_replay(d, found);
-        for (uint32_t i = 0, more = x.r != NULL && loses_more(x.r, cell); more && i < found->n_lines; i++)
+        const bool is_worst = x.r != NULL && loses_more(x.r, cell);
+        for (uint32_t i = 0; is_worst && i < found->n_lines; i++)
             cell_add_line(cell, found->line[i]);
         cell_run_free(&x);
     }
@@ -95,7 +100,7 @@ void measure_failover(const struct design *d, struct space *sp, enum row row, st
         return;
     }
     if (row == ROW_WRITES_LOST && p->n_replicas > 0) {
-        out->kind = CELL_TAKEOVER;
+        out->kind = CELL_TAKEOVER; /* the kind of every cell that has a measurement */
         count_found_losses(d, out);
     }
     for (uint32_t set = 0; set < p->n_replica_sets; set++) {

@@ -85,6 +85,7 @@ static struct step *endless_step(const struct row_search *search, struct schedul
     return NULL;
 }
 
+/* An offer is a fault that the search may choose. With `last` and `swept`, it stands for all lengths up to `most`. */
 static bool is_same_fault_with_an_end(const struct offer *other, const struct offer *endless)
 {
     const bool is_same = other->kind == endless->kind && other->victim == endless->victim &&

@@ -15,7 +15,8 @@
 
 /* Fills the cell's `lengths`: `all` spans the harmful lengths, up to `bound`, and `window` is that of the example. A
  * range whose `most` is 0 is empty. It may also give the cell a shorter example. `found` is the schedule that the sweep
- * found. */
+ * found. `least_proved` and `most_proved` say that a complete sweep found no harm below or above `all`. `for_good` says
+ * that the example is a fault that never ends. */
 void measure_lengths(struct row_search *search, struct schedule found);
 
 #endif

@@ -6,6 +6,9 @@
  *
  * A line starts as `open` in struct cell_by_line if it ran. A search with faults only at that line then makes it
  * harmful or clears it, unless the work runs out. A cell without a finding gets an example of a harmless fault instead.
+ *
+ * Nothing here decides a verdict. But a line that is neither harmful nor open is shown as harmless, so it must stay
+ * open unless its search was complete.
  */
 #include "fuzz/check/measure/lines.h"
 
@@ -17,13 +20,16 @@
 #include "fuzz/check/hunt/likely.h"
 #include "fuzz/schedules/sample.h"
 
-#define PROCESSES_SEEN 64 /* see query_at_line() */
+#define PROCESSES_SEEN 64 /* query_at_line() can tell the line of only so many processes */
 
 /* A fault of a server or of a clock belongs to no line. */
 static bool is_of_a_line(enum row row)
 {
     return (row >= ROW_WORKER_PAUSES && row <= ROW_CUT) || row_is_of_handlers(row);
 }
+
+/* Whether the instruction comes from a protocol, and is not part of a queue step that the user wrote. */
+static bool is_protocols_own(const struct instr *k) { return k->origin != 0 && k->step_end == 0; }
 
 /* A protocol's own code has the line that declares its lock or queue, and that line is no step. */
 struct line_set lines_with_steps(const struct model_plan *p)
@@ -33,7 +39,7 @@ struct line_set lines_with_steps(const struct model_plan *p)
         if (step_has_line(&p->code[i]))
             line_set_put(&steps, p->code[i].line, true);
     for (uint32_t i = 0; i < p->n_code; i++)
-        if (p->code[i].origin != 0 && p->code[i].step_end == 0)
+        if (is_protocols_own(&p->code[i]))
             line_set_put(&steps, p->code[i].line, false);
     return steps;
 }
@@ -99,9 +105,11 @@ static void find_harmful(struct row_search *search)
 struct example {
     const struct row_search *search;
     enum row row;
-    bool anywhere, struck;
+    bool anywhere; /* the fault need not wait for a holder */
+    bool struck;   /* the run has had its fault */
 };
 
+/* Whether the process that acts or sends at this point holds a lock, a job or a row. */
 static bool somebody_holds(const struct row_search *search, const struct choice_point *at)
 {
     const struct model_plan *p = &search->sp->c.model;
@@ -114,7 +122,9 @@ static bool somebody_holds(const struct row_search *search, const struct choice_
     return false;
 }
 
-/* Chooses the longest fault of the row as soon as a holder does something, and prefers a fault of that holder. */
+/* Chooses the longest fault of the row as soon as a holder does something, and prefers a fault of that holder.
+ * The player calls it at each point of a run at which a fault could strike. An offer is a fault that it may choose:
+ * one with `last` stands for all sizes of that fault, and one with `swept` takes a size of up to `most`. */
 static struct strike draw_example(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
 {
     struct example *x = context;
@@ -128,19 +138,20 @@ static struct strike draw_example(void *context, const struct sim *s, const stru
         const struct offer *o = &sp->offers[k];
         if (row_of(sp, k) != x->row || !o->last || !space_offers(sp, p, k))
             continue;
-        struct strike strike = {sp->own + k, o->swept ? o->most : 0};
-        bool near = o->at_message || sample_concerns(sp, &sp->families[o->family], p);
-        chosen = near || chosen.fault == NONE32 ? strike : chosen;
-        if (near)
+        struct strike strike = {.fault = sp->own + k, .size = o->swept ? o->most : 0};
+        bool hits_holder = o->at_message || sample_concerns(sp, &sp->families[o->family], p);
+        chosen = hits_holder || chosen.fault == NONE32 ? strike : chosen;
+        if (hits_holder)
             break;
     }
     x->struck = chosen.fault != NONE32;
     return chosen;
 }
 
+/* Plays one run with such a fault, or else with a fault at any point. If it breaks no rule, it is the example. */
 static void find_example(struct row_search *search, enum row row)
 {
-    struct example x = {search, row, false, false};
+    struct example x = {.search = search, .row = row};
     struct player *p = search->player;
     p->wanted = search->harms | search->lesser;
     p->draw = draw_example;

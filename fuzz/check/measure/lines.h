@@ -7,6 +7,7 @@
 
 #include "fuzz/check/base/row_search.h"
 
+/* The lines of the file that have a step of a program. */
 struct line_set lines_with_steps(const struct model_plan *p);
 /* Adds the lines that the runs of this search have executed so far to its cell. */
 void note_lines_run(struct row_search *search);
@@ -16,11 +17,13 @@ void measure_lines(struct row_search *search);
 /* Each field has a bit for each row. */
 struct line_facts {
     bool is_step;
-    row_set ran;   /* some schedule of that row ran it */
-    row_set tried; /* a fault of that row can strike a worker here */
-    row_set harmful, open;
+    row_set ran;     /* some schedule of that row ran it */
+    row_set tried;   /* a fault of that row can strike a worker here */
+    row_set harmful; /* such a fault does harm */
+    row_set open;    /* it is not known whether one does */
 };
-/* Fills LINES_MAX rows. It needs a table with `lines`. False: no memory. */
+/* Fills out[line] for each line below LINES_MAX. The table must have been made with check_options.lines. False: no
+ * memory. */
 bool design_lines(const struct design *d, struct line_facts *out);
 
 #endif

@@ -5,6 +5,10 @@
  * That is no harm, because the final data is right. But a reader can see the old value meanwhile, so the answer shows
  * it. A sweep cannot tell such a write from one that changes nothing, because it keeps no trace. So this is a sample:
  * the longest pause before each of the first writes.
+ *
+ * Example: a pauses before it writes 1, b writes 2, a's late write puts 1 back, and a later write sets 2 again. The
+ * late write breaks a rule, but that violation is *excused*, because the final data is right. No verdict depends on
+ * this file.
  */
 #include "fuzz/check/measure/old_value.h"
 
@@ -22,6 +26,7 @@ struct pause_before {
     uint32_t write, seen; /* which write of the run, from 0; how many there were so far */
 };
 
+/* Whether this thread is at a step that writes data or has a side effect. */
 static bool is_at_change(const struct space *sp, struct sim *s, name_id actor)
 {
     const struct model_plan *p = &sp->c.model;
@@ -33,19 +38,26 @@ static bool is_at_change(const struct space *sp, struct sim *s, name_id actor)
     return false;
 }
 
+/* The player calls it at each point at which a fault could strike. It pauses the writer before write x->write. */
 static struct strike draw_pause(void *context, const struct sim *s, const struct choice_point *p, uint32_t at)
 {
     struct pause_before *x = context;
     const struct space *sp = x->sp;
     (void)s;
     (void)at;
-    if (x->seen > x->write || p->kind != CHOICE_BEFORE || !is_at_change(sp, x->sim, p->actor) || x->seen++ < x->write)
+    if (x->seen > x->write || p->kind != CHOICE_BEFORE || !is_at_change(sp, x->sim, p->actor))
+        return NO_STRIKE;
+    const uint32_t this_write = x->seen++;
+    if (this_write < x->write)
         return NO_STRIKE;
     for (uint32_t k = 0; k < n_fault_offers(sp); k++) {
         const struct offer *o = &sp->offers[k];
-        if (o->kind == FAULT_PAUSE && o->last && o->swept && row_of(sp, k) == ROW_WORKER_PAUSES &&
-            space_offers(sp, p, k) && sample_concerns(sp, &sp->families[o->family], p))
-            return (struct strike){sp->own + k, o->most};
+        const bool is_pause_of_any_length = o->kind == FAULT_PAUSE && o->last && o->swept;
+        if (!is_pause_of_any_length || row_of(sp, k) != ROW_WORKER_PAUSES)
+            continue;
+        const bool hits_writer = space_offers(sp, p, k) && sample_concerns(sp, &sp->families[o->family], p);
+        if (hits_writer)
+            return (struct strike){.fault = sp->own + k, .size = o->most};
     }
     return NO_STRIKE;
 }
@@ -55,6 +67,7 @@ static bool same_field(const struct record *a, const struct record *b, int field
     return a->tag[field] == b->tag[field] && a->field[field] == b->field[field];
 }
 
+/* Whether both records of the trace are writes to the same key, or the same cell, of one server. */
 static bool same_place(const struct record *a, const struct record *b)
 {
     return a->verb == b->verb && a->actor == b->actor &&
@@ -83,11 +96,13 @@ uint32_t old_value_replay(const struct design *d, const struct old_value *exampl
     ASSERT(example->n_lines > 0);
     memcpy(cell.line, example->line, sizeof example->line);
     *out = design_replay(d, &cell);
-    const struct record *trace = cell_run_kind(out) == CELL_TWO_HOLDERS ? sim_trace(out->r->sim, &n) : NULL;
+    const bool breaks_rule_without_harm = cell_run_kind(out) == CELL_TWO_HOLDERS;
+    const struct record *trace = breaks_rule_without_harm ? sim_trace(out->r->sim, &n) : NULL;
     for (uint32_t i = 0; trace != NULL && i < out->r->n_violations; i++) {
         const struct violation *v = &out->r->violation[i];
-        bool excused = out->r->result.excused >> v->invariant & 1 && v->record > 0 && v->record <= n;
-        const struct record *repair = excused ? repair_of(trace, n, &trace[v->record - 1]) : NULL;
+        const bool is_excused = out->r->result.excused >> v->invariant & 1;
+        const bool is_in_trace = v->record > 0 && v->record <= n; /* it counts from 1 */
+        const struct record *repair = is_excused && is_in_trace ? repair_of(trace, n, &trace[v->record - 1]) : NULL;
         if (repair != NULL) {
             *repaired = repair->at;
             return i;
@@ -115,7 +130,7 @@ void find_old_value(struct row_search *search)
 {
     struct player *p = search->player;
     for (uint32_t i = 0; search->sp->excusable != 0 && i < WRITES_TRIED && search->cell->old_value.n_lines == 0; i++) {
-        struct pause_before x = {search->sp, p->run->sim, i, 0};
+        struct pause_before x = {.sp = search->sp, .sim = p->run->sim, .write = i};
         p->wanted = EXCUSED_WANTED;
         p->draw = draw_pause;
         p->draw_context = &x;

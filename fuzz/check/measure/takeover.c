@@ -6,6 +6,9 @@
  * to MOMENTS_MAX for each holder and resource. For each time, one run crashes, pauses or cuts off that holder. The cell
  * gets the longest wait. A run in which nobody wants the resource afterwards does not count. Nor does
  * a time at which the holder is giving it back already: the next worker would then get a free resource.
+ *
+ * A *resource* is a lock, a job, or a row of a lock or queue table. A *client* is a thread that runs a program. The
+ * figure changes no verdict, but repair/ reads it: for example, it rejects a fix after which nobody ever takes over.
  */
 #include "fuzz/check/measure/takeover.h"
 
@@ -40,8 +43,13 @@ struct takeover_trials {
 static void add_moment(struct takeover_trials *t, struct moment new)
 {
     uint32_t earlier = 0;
-    for (const struct moment *m = t->moment; m < t->moment + t->n; m++)
-        earlier += m->resource != new.resource || m->holder != new.holder ? 0 : m->at == new.at ? MOMENTS_MAX : 1;
+    for (const struct moment *m = t->moment; m < t->moment + t->n; m++) {
+        if (m->resource != new.resource || m->holder != new.holder)
+            continue;
+        if (m->at == new.at)
+            return;
+        earlier++;
+    }
     if (earlier < MOMENTS_MAX && t->n < TRIALS_MAX)
         t->moment[t->n++] = new;
 }
@@ -75,6 +83,8 @@ static void find_moments(struct takeover_trials *t)
                     add_moment(t, (struct moment){sim_now(t->r->sim) + 1, i, *process});
 }
 
+/* Whether another process waits now. For a lock, it must be in an `acquire` of that lock. For a job or row, any wait
+ * counts. For the leadership, so does any running program of a node that can lead. */
 static bool another_waits(const struct takeover_trials *t, const struct moment *m)
 {
     const struct model_plan *p = &t->sp->c.model;
@@ -91,7 +101,8 @@ static bool another_waits(const struct takeover_trials *t, const struct moment *
     return false;
 }
 
-/* A statement that claims a row does not wait: it is refused at once. */
+/* The same, but asking the row's table (its *granter*) counts too. A statement that claims a row does not wait: it is
+ * refused at once. */
 static bool another_asks(const struct takeover_trials *t, const struct moment *m)
 {
     const struct model_plan *p = &t->sp->c.model;
@@ -115,12 +126,16 @@ static ns play(struct takeover_trials *t, const struct moment *m, bool *open)
             return sim_now(r->sim) - m->at;
         waited = waited || (sim_now(r->sim) >= m->at && another_asks(t, m));
     }
-    /* A custom lock's grant ends with its holder, though its row may stay. Workers wait also when a job is done. */
-    bool waits = another_waits(t, m), held = query_holds(r->sim, m->resource, m->holder);
+    /* The run has ended without a takeover. END_IDLE means that nothing was left to happen. */
+    const bool waits = another_waits(t, m), held = query_holds(r->sim, m->resource, m->holder);
     if (!waits && has_several_holders(&t->sp->c.model.roster, m->resource))
         return 0; /* the others did not need its place */
     t->gave_up |= waited && !waits && held && r->end == END_IDLE;
-    if (!(waits && is_lock(&t->sp->c.model, m->resource)) && !(held && (waits || r->end != END_IDLE)))
+    /* A wait for a lock counts even without `held`: a custom lock's grant ends with its holder, though its row may
+     * stay. A wait for a job or row needs `held`, because workers also wait when the job is done. */
+    const bool waits_for_lock = waits && is_lock(&t->sp->c.model, m->resource);
+    const bool is_held_and_may_be_wanted = held && (waits || r->end != END_IDLE);
+    if (!waits_for_lock && !is_held_and_may_be_wanted)
         return 0;
     ns horizon = t->sp->c.sim.horizon;
     if (r->end == END_IDLE || (r->end == END_HORIZON && horizon == NS_NEVER))
@@ -157,14 +172,17 @@ void measure_takeover(struct space *sp, enum row row, struct check_cell *out)
     }
     for (uint32_t i = 0; t != NULL && i < t->n && out->takeover.took != NS_NEVER; i++) {
         const struct moment *m = &t->moment[i];
-        sp->ids_used = ids;
-        t->step = (struct step){(uint64_t)m->at, endless_fault(sp, kind, m->holder, false), STEP_DATED, 0};
+        sp->ids_used = ids; /* each fault reuses the room of the last one's list of processes */
+        const bool spares_workers = false;
+        const uint32_t fault = endless_fault(sp, kind, m->holder, spares_workers);
+        t->step = (struct step){.address = (uint64_t)m->at, .fault = fault, .at = STEP_DATED};
         if (t->step.fault != NONE32)
             take_worst(t, m, out);
     }
-    bool none = t != NULL && t->n > 0 && out->kind == CELL_ABSENT && t->n_workers > 1;
-    if (none || (t != NULL && t->gave_up && out->takeover.took != NS_NEVER))
-        *out = (struct check_cell){.kind = CELL_TAKEOVER};
+    const bool no_run_counted = t != NULL && t->n > 0 && out->kind == CELL_ABSENT && t->n_workers > 1;
+    const bool others_gave_up = t != NULL && t->gave_up && out->takeover.took != NS_NEVER;
+    if (no_run_counted || others_gave_up)
+        *out = (struct check_cell){.kind = CELL_TAKEOVER, .takeover.took = 0}; /* nobody was asking by then */
     run_free(r);
     free(t);
 }

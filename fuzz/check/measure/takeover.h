@@ -7,7 +7,8 @@
 
 #include "fuzz/check/base/cell.h"
 
-/* Fills the cell of ROW_AFTER_CRASH, ROW_AFTER_CUT or ROW_AFTER_HANG. It stays absent if nobody holds anything. */
+/* Fills the cell of ROW_AFTER_CRASH, ROW_AFTER_CUT or ROW_AFTER_HANG. It stays absent if nobody holds anything.
+ * `takeover.took` is the longest wait. NS_NEVER: no takeover ever comes. 0: no other worker was asking by then. */
 void measure_takeover(struct space *sp, enum row row, struct check_cell *out);
 
 #endif

@@ -61,11 +61,14 @@ static bool may_skip_polls(const struct design *d)
  * something has changed is mostly idle, so its states merge, and work_without_skipping() estimates too much. */
 static enum second_time time_to_skip_rounds(const struct model_plan *p)
 {
+    /* Rounds can be skipped only in an endless loop, and only if no program reads a clock or the like (steady.h). */
     if (!steady_is_possible(p) || !steady_rounds_are_alike(p))
         return SECOND_NEVER;
-    for (uint32_t pc = 0; pc < p->n_code; pc++)
-        if (p->code[pc].op == OP_WRITE && p->code[pc].condition == 0 && loop_around(p, pc) != NONE32)
+    for (uint32_t pc = 0; pc < p->n_code; pc++) {
+        const bool is_unconditional_write = p->code[pc].op == OP_WRITE && p->code[pc].condition == 0;
+        if (is_unconditional_write && loop_around(p, pc) != NONE32)
             return SECOND_SOON;
+    }
     return SECOND_OUT_OF_WORK;
 }
 
@@ -74,7 +77,9 @@ bool design_may_reduce(const struct design *d)
     return CAN_REDUCE && shortcut_is_on(SHORTCUT_REDUCED) && d->o->may_reduce && !d->quick && !d->thorough;
 }
 
-/* An `ignore` line can make the answer of an approximation a plain SAFE, so a file gets those that it names. */
+/* With `ignore rule exact-polls` or `ignore rule every-round`, a file accepts that approximation, and sets its bit in
+ * `confirmed`. Its answer can then be a plain SAFE, so that approximation is preferred. A search that skips rounds
+ * always has `skips_polls` too. */
 static struct second_search choose_approximation(const struct design *d, enum second_time for_rounds)
 {
     const bool has_polls = may_skip_polls(d), has_rounds = for_rounds != SECOND_NEVER;
@@ -140,7 +145,9 @@ static uint64_t work_with_all_polls(const struct check_cell *skipping)
     return (work + skipping->search.saved_work) * clamp(factor_by_rounds, 1, n_cubed);
 }
 
-/* With skipped rounds, the work grows with the time in which faults begin, and with their lengths. */
+/* With skipped rounds, the work grows with the time in which faults begin, and with their lengths. For example, faults
+ * began only in the first 20s (`faults_until`) of 60s (`written_until`), and half of their lengths were tried
+ * (`tried_ms` of `all_ms`). Then the exact search takes 3 * 2 times as much. */
 uint64_t work_without_skipping(const struct check_cell *second)
 {
     const struct skipped_rounds *skipped = &second->search.reached.rounds;

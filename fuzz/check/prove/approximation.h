@@ -8,6 +8,14 @@
  *     any other                                    is reduced (fuzz/exhaust/reduction.h)     NO HARM FOUND
  *
  * The choice goes by the text of the programs alone. It only says what to do if the exact search looks too long.
+ * `second.when` says how soon a row gets its second search:
+ *
+ *     SECOND_OUT_OF_WORK   only after its exact search has run out of work or memory
+ *     SECOND_IF_LONG       also once the exact search of the design is estimated to be long
+ *     SECOND_SOON          also as soon as the row has used the work of its first round of sweeps
+ *
+ * A poor choice or estimate costs time, or gives a weaker verdict than the exact search could have reached. It hides
+ * nothing, because each second search notes in its cell what it has left out.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_APPROXIMATION_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_APPROXIMATION_H

@@ -145,12 +145,15 @@ static struct space *search_longer_faults(struct cell_search *c, struct space *w
     const struct design *d = c->d;
     const struct check_cell found = c->cell;
     const bool ends_too_soon = found.kind == CELL_UNDECIDED && found.why == OPEN_BY_END;
-    /* "If it never ends" would read as if each outage that ends were safe. */
+    /* Only a fault that never ends has done harm. To report just that would suggest that each fault that ends is safe,
+     * although a longer one may exhaust a counter. */
     const bool has_only_endless_harm = found.kind == CELL_HARM && found.lengths.for_good && found.lengths.all.most == 0;
     const bool may_gain = cell_is_harmless(found.kind) || ends_too_soon || has_only_endless_harm;
-    if (c->ended || !may_gain || !found.search.reached.counts)
+    const bool may_have_counter = found.search.reached.counts;
+    if (c->ended || !may_gain || !may_have_counter)
         return written;
 
+    /* The length that a fault needs. 0: the faults are long enough already. NS_NEVER: no such length was found. */
     const ns patience = counters_patience(written, c->row);
     c->cell.search.asked |= trial_asked(d->bare, written);
     if (patience == NS_NEVER && !has_only_endless_harm)
@@ -189,7 +192,8 @@ static rule_set sampled_harms(const struct design *d, const struct space *sp)
 static void search_starts(struct cell_search *c, struct space *written)
 {
     struct search_reach *reached = &c->cell.search.reached;
-    /* After too many turns the design is undecided anyway, and each event costs as much as a thousand. */
+    /* With this mishap, a run may have missed a moment at which a condition on the time changes. The design is then
+     * undecided anyway, and each event costs as much as a thousand. */
     if (!is_harmless_so_far(c) || reached->mishaps & MISHAP_TOO_MANY_TURNS)
         return;
     struct timing suspect = WRITTEN_TIMING;
@@ -216,7 +220,9 @@ static void search_ties(struct cell_search *c, struct space *written, const stru
                         const struct ties *ties)
 {
     const uint64_t work_before = c->work;
-    if (c->row == ROW_NONE) /* a pause makes threads tie too, but the sweep tries each order in which they resume */
+    /* No search reorders threads that tie for a variable of their node, so the cell notes those nodes as `unordered`.
+     * A pause makes threads tie too, but the sweep tries each order in which they resume. */
+    if (c->row == ROW_NONE)
         c->cell.search.reached.unordered |= ties->among_threads;
     if (ties->n == 0)
         return;
@@ -255,7 +261,8 @@ static struct step find_suspect_phase(struct cell_search *c, struct space *writt
     const rule_set harms = sampled_harms(c->d, written);
     struct step suspect = {0};
     space_count_only_harm(written, harms);
-    written->settling = SETTLES_FINDINGS;
+    written->settling = SETTLES_FINDINGS; /* a run with a finding is played on, to see whether it repairs that */
+    /* This sets `broken_by_phase` if some phase breaks a rule without any fault. */
     const bool had_memory = phases_try_alone(written, harms);
     if (!had_memory)
         cell_give_up(&c->cell, OPEN_BY_MEMORY);
@@ -359,7 +366,7 @@ static void search_all_timings(struct cell_search *c)
     c->cell.design.compared = c->row == ROW_NONE && result_scope(written->c.judge)->compares;
     c->cell.design.has_permits = has_semaphore(&written->c.model);
     (void)ties_begin(&c->ties, written);
-    if (row_is_takeover(c->row))
+    if (row_is_takeover(c->row)) /* such a row only measures, and gives no verdict */
         search_row(c, written, &c->cell);
     else
         search_timing(c, written, &WRITTEN_TIMING);

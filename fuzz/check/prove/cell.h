@@ -15,6 +15,15 @@
  *
  * The first three must come to their end, or the cell is undecided. The others get a fixed amount of work, outside the
  * budget. What they leave open is noted in the cell, and the answer names it.
+ *
+ * The dangerous error is a cell that stays harmless although a step was cut short, and has no note of that. Words:
+ *
+ *     written     the file's own timing, or the space (the compiled design and its menu of faults) that has it
+ *     ROW_NONE    the row without faults. Its cell also keeps what holds for the whole design
+ *     harmless    runs were played, and had no finding or only a lesser one, such as two holders or half-done work
+ *     gate        a safeguard that a case can switch off. `search.asked` must have each gate that some run consulted,
+ *                 as trial_asked() gives them, because table.c shares a cell among designs that differ in the others
+ *     SHARE_x     a divisor: the budget / SHARE_x is the work for x (base/budget.h)
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_CELL_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_CELL_H

@@ -13,7 +13,8 @@ uint64_t column_budget(const struct table *t, const struct column *c)
     const uint64_t whole = c->is_hopeless ? d->work / SHARE_UNDECIDED : d->work;
     if (d->thorough || !design_has_harm(d, SINGLE_ROWS | ROW_BIT(ROW_OWN_FAULTS)))
         return whole;
-    const uint64_t if_unsafe = d->o->work / SHARE_UNSAFE * 2 / (t->n > 2 ? t->n : 2);
+    const uint64_t for_two_unsafe = d->o->work / SHARE_UNSAFE * 2;
+    const uint64_t if_unsafe = for_two_unsafe / (t->n > 2 ? t->n : 2);
     return if_unsafe < whole ? if_unsafe : whole;
 }
 
@@ -33,7 +34,8 @@ bool has_used_first_round(const struct design *d, enum row row)
     return is_searching(d, row) && d->cell[row].search.work >= first_round_work(d);
 }
 
-/* A cell can get half of the budget at most. So one that is estimated to need more than all of it cannot finish. */
+/* A cell can get half of the budget at most. So one that is estimated to need more than all of it cannot finish.
+ * The estimate counts only after the cell has used trial_work(), a small part of the budget. */
 bool needs_whole_budget(const struct design *d, enum row row)
 {
     const struct cell_progress *search = &d->cell[row].search;
@@ -75,7 +77,9 @@ void row_settle(struct design *d, enum row row, enum finding_kind kind, enum ope
 void row_cut_short(struct design *d, enum row row, enum open_because why)
 {
     const enum task next = d->cell[row].search.next;
-    if (next < TASK_OTHER_TIMINGS || (next == TASK_OTHER_TIMINGS && !skips_other_timings(d)))
+    const bool lacks_written_timing = next < TASK_OTHER_TIMINGS;
+    const bool lacks_other_timings = next == TASK_OTHER_TIMINGS && !skips_other_timings(d);
+    if (lacks_written_timing || lacks_other_timings)
         cell_give_up(&d->cell[row], why);
     else
         make_safe_if_swept(d, row);

@@ -3,7 +3,15 @@
  * column.h - one design while its table is computed: its jobs, its budget, and how each of its cells becomes final.
  *
  * table.c and second_search.c share this. A row is *known* once its cell is final. A cell that the table stops early is
- * undecided, unless the design is unsafe anyway.
+ * undecided, unless the design is unsafe anyway. The dangerous error is to leave a cell harmless although its search
+ * was stopped too early.
+ *
+ * The rows before ROW_OWN_FAULTS (SINGLE_ROWS) have at most one fault, and only they can be proved. A cell's
+ * `search.next` is the task that its search waits for. The tasks up to TASK_OTHER_TIMINGS decide the verdict.
+ *
+ * *Work* is counted in simulated events. `d->work` is the budget of one design, and `d->o->work` is the one in the
+ * options. Each SHARE_x divides one of them (base/budget.h). A cell's `search.needs` estimates the work that it will
+ * have used at the end of its current sweep.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_COLUMN_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_COLUMN_H

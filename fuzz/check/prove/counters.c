@@ -66,6 +66,7 @@ static bool play(struct probing *probe, const struct step *fault, ns length, int
 
 /* --- the faults that move a counter ------------------------------------------------------------------------------ */
 
+/* Whether this fault of the menu is in the row, and has one swept size, which no `up to` limits. */
 static bool can_be_longer(const struct space *sp, uint32_t offer, enum row row)
 {
     const struct offer *o = &sp->offers[offer];
@@ -83,8 +84,8 @@ static void try_faults_at(struct probing *probe, enum row row, const struct choi
         (void)play(probe, &fault, sp->longest, probe->last);
         for (uint32_t i = 0; i < probe->n; i++) {
             const struct difference d = sp->c.model.differences[i];
-            if (probe->last[i] < probe->nearest[i] &&
-                d.least < d.most) { /* a counter takes several values in one run */
+            const bool has_varied = d.least < d.most; /* a counter takes several values in one run */
+            if (probe->last[i] < probe->nearest[i] && has_varied) {
                 probe->nearest[i] = probe->last[i];
                 probe->nearest_fault[i] = fault;
             }
@@ -177,7 +178,7 @@ static ns patience_of(struct probing *probe, enum row row)
 
 ns counters_patience(struct space *sp, enum row row)
 {
-    const bool has_faults_that_last = row != ROW_NONE && row < ROW_OWN_FAULTS && !row_is_of_clocks(row);
+    const bool has_faults_that_last = row != ROW_NONE && row_is_single(row) && !row_is_of_clocks(row);
     if (!has_faults_that_last || !sp->unbounded)
         return 0;
     struct arena arena = {0};

@@ -7,6 +7,9 @@
  * measure it in runs. Each comparison of two numbers records its *branch distance*: how near it came to the other
  * outcome. If a fault gives a smaller distance than the run without faults, we double its length for as long as some
  * distance shrinks. The length at which the last distance reaches 0 is the design's *patience*.
+ *
+ * This is a heuristic with a small budget, so it can miss a counter. SAFE stays true then, because it speaks only of
+ * faults up to the length that the table prints.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_COUNTERS_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_COUNTERS_H

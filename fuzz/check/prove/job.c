@@ -120,6 +120,7 @@ static void note_death(struct job *job)
     if (!job->has_cell || job->cell.kind != CELL_HARM)
         cell_give_up(&job->cell, OPEN_BY_DEATH);
     job->cell.search.next = TASK_NONE;
+    /* If events are limited, the process may have exited at that limit. So the table counts it as exceeded too. */
     meter_add(meter.limit == UINT64_MAX ? 0 : meter.limit + 1);
 }
 

@@ -24,7 +24,7 @@ static bool silences_a_client(const struct space *sp, uint32_t offer)
     return fault_hits(fault, HITS_LINKS);
 }
 
-static ns longer(ns a, ns bounds) { return a > bounds ? a : bounds; }
+static ns longer(ns a, ns b) { return a > b ? a : b; }
 
 /* The latest time for which anything in the design waits, apart from the keepalive. */
 static ns longest_awaited(const struct space *written)
@@ -46,7 +46,7 @@ struct keepalive_bounds keepalive_bounds(const struct space *written, enum row r
 {
     const struct keepalive_bounds usual = {0};
     const struct flow *flow = written->c.model.flow;
-    const bool has_one_fault = row != ROW_NONE && row < ROW_OWN_FAULTS;
+    const bool has_one_fault = row != ROW_NONE && row_is_single(row);
     if (!shortcut_is_on(SHORTCUT_KEEPALIVE) || !has_one_fault || written->c.model.n_replicas > 0)
         return usual;
     const ns awaited = longest_awaited(written);
@@ -84,7 +84,7 @@ static void shorten(ns *length, ns most)
         *length = most;
 }
 
-/* The frozen faults too, or the run would end before it has recovered from them. */
+/* The faults with fixed lengths are shortened too, or the run would end before it has recovered from them. */
 void keepalive_shorten_faults(struct keepalive_bounds bounds, struct space *sp, struct check_cell *cell)
 {
     ASSERT(bounds.near > 0);

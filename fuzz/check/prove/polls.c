@@ -16,6 +16,7 @@
 
 /* --- around a sweep ----------------------------------------------------------------------------------------------- */
 
+/* Whether the run without faults comes to a steady state, in which each loop and timer then has a full round. */
 static bool calm_run_repeats(const struct space *sp)
 {
     struct run *r = RUN_NEW(CASE_COMPILED(&sp->c), .reads.what = FOR_STATES);

@@ -40,7 +40,7 @@ struct cell_search {
     /* The remaining fields are private to the search, and start as zero. */
     bool ended; /* `report` has ended it */
     enum task task;
-    uint64_t work, needs;        /* as in struct cell_progress */
+    uint64_t work, needs;        /* the work used, and an estimate of it at the end of this sweep; 0: not known */
     uint64_t fixed_work;         /* a limit for the current sweep that overrides `allowed`; 0: none */
     bool has_samples;            /* its random runs have been played */
     struct ties ties;            /* the simultaneous events that the timing under way has met */

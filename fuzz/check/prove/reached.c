@@ -17,12 +17,13 @@ static void add_branch(const struct model_plan *p, const uint8_t *ran, uint32_t 
         line_set_put(out, p->code[pc].line, true);
 }
 
-/* A handler that is not below its step was made by the compiler, as for `retry` or `restart after`. */
-static void add_handlers(const struct model_plan *p, const uint8_t *ran, struct ids handlers, uint32_t below,
+/* A handler that the user wrote begins on a later line than its step. Any other was made by the compiler, as for
+ * `retry` or `restart after`. */
+static void add_handlers(const struct model_plan *p, const uint8_t *ran, struct ids handlers, uint32_t step_line,
                          struct line_set *out)
 {
     for (uint32_t i = handlers.first; i < handlers.first + handlers.n; i++)
-        if (p->code[p->handlers[i].code].line > below)
+        if (p->code[p->handlers[i].code].line > step_line)
             add_branch(p, ran, p->handlers[i].code, out);
 }
 
@@ -35,7 +36,8 @@ static void add_branches(const struct model_plan *p, const uint8_t *ran, struct 
             continue;
         add_branch(p, ran, pc + 1, out);
         const struct branches b = branches_of(p, step);
-        if (b.otherwise < b.end)
+        const bool has_else = b.otherwise < b.end;
+        if (has_else)
             add_branch(p, ran, step->jump, out);
     }
     for (const struct client_plan *c = p->clients; c < p->clients + p->n_clients; c++)
@@ -59,7 +61,9 @@ uint32_t work_never_thrown(const struct design *d, const struct line_set *never_
     for (uint32_t i = 0; i < d->c->n_nots; i++)
         if (d->c->nots[i].kind == FAULT_THROW)
             return 0;
-    for (uint32_t client = 0; client < p->n_clients && !cell_was_tried(d->cell[ROW_EXCEPTION].kind); client++) {
+    if (cell_was_tried(d->cell[ROW_EXCEPTION].kind))
+        return 0;
+    for (uint32_t client = 0; client < p->n_clients; client++) {
         const struct ids code = program_code(p, client);
         for (const struct instr *step = &p->code[code.first]; step < &p->code[code.first + code.n]; step++) {
             const struct handler *own = handler_for(p, step->handlers, ERR_EXCEPTION);
@@ -88,6 +92,7 @@ static bool own_line_was_tested(const struct model_plan *p, uint32_t line)
     const struct own_line *l = &p->own_lines[line];
     for (uint32_t i = l->facts.first; i < l->facts.first + l->facts.n; i++) {
         const struct fact *f = &p->facts[i];
+        /* Such a fact counts a side effect, whose name is the first value of its pattern. */
         if (f->kind == FACT_EFFECTS && !bound_was_tested(p, (name_id)f->pattern.value[0], f->times))
             return false;
     }
@@ -117,14 +122,16 @@ static void note_step(const struct compiled *c, uint32_t pc, struct search_reach
     const uint8_t ran = c->model.ran[pc];
     if (ran == 0)
         return;
-    if (step_states(step) != 0)
+    const bool states_requirement = step_states(step) != 0; /* as `expect` and `decide` do */
+    if (states_requirement)
         line_set_put(&out->tested, step->line, true);
     if (step_is(step, CHANGES_DATA))
         line_set_put(&out->changes, step->line, true);
     if (step_is(step, CHANGES_DATA) && ran & RAN_DONE)
         line_set_put(&out->done, step->line, true);
-    if (ran & RAN_HELD)
+    if (ran & RAN_HELD) /* the safeguard drain-first has made the step wait, or refused it */
         line_set_put(&out->held, step->line, true);
+    /* A side effect came after its lock had gone to another worker. NONE32: a rule judges that, or it cannot matter. */
     const uint32_t late = c->judge != NULL && ran & RAN_LATE ? result_late_subject(c->judge, pc) : NONE32;
     if (late != NONE32)
         out->late |= UINT64_C(1) << late % 64;
@@ -149,10 +156,11 @@ void reached_note(const struct compiled *c, struct search_reach *out)
     for (uint32_t i = 0; i < p->sim->n_processes; i++)
         out->leaders |= (uint64_t)p->ran[ran_leader(p, i)] << i % 64;
     out->counts |= has_counted(p);
+    /* Keeps the first example of a write that would be stale if the file said that it is under some lock. */
     if (!lock_is_assumed(out->left_out))
         memcpy(&out->left_out, &p->ran[ran_left_out(p)], sizeof out->left_out);
     out->mishaps |= p->ran[ran_mishaps(p)];
-    if (next_raced_line(c, p->ran, UINT64_MAX, 0) != NONE32)
+    if (next_raced_line(c, p->ran, UINT64_MAX, 0) != NONE32) /* some `always` line may have missed a value */
         out->mishaps |= MISHAP_RACE;
     if (c->judge != NULL)
         endings_join(&out->endings, result_endings(c->judge));
@@ -162,7 +170,8 @@ void note_assumed_start(struct search_reach *reached, const struct space *sp, st
 {
     char date[48];
     reached->broken_by_order |= broken;
-    if (sp->c.confirmed >> DOUBT_TOGETHER & 1 || reached->assumed_start.broken != 0)
+    const bool confirms_starts = sp->c.confirmed >> DOUBT_TOGETHER & 1; /* `ignore rule any-start-time` */
+    if (confirms_starts || reached->assumed_start.broken != 0)
         return;
     (void)date_text(start.size, date, sizeof date);
     (void)snprintf(reached->assumed_start.line, sizeof reached->assumed_start.line, "start %s %s",

@@ -235,7 +235,9 @@ static void conclude(struct row_search *search, const struct confirmed *result)
     const struct explored *swept = &result->swept;
     struct check_cell *cell = search->cell;
     ASSERT(cell->kind == CELL_UNDECIDED && !has_found_harm(search, swept));
-    const bool has_struck_nothing = search->sp->c.n_mays > 0 && search->row != ROW_NONE && swept->per_bound[1] == 0;
+    const uint64_t runs_with_one_fault = swept->per_bound[1];
+    /* The `may` lines allow faults of this row, but the runs gave them no place to strike. */
+    const bool has_struck_nothing = search->sp->c.n_mays > 0 && search->row != ROW_NONE && runs_with_one_fault == 0;
     cell->stop = stop_of(search, swept);
     if (result->lacks_replay)
         cell_give_up(cell, OPEN_BY_POLL);
@@ -357,13 +359,16 @@ static void search_other_ties(struct row_sweep *sweep)
     cell->kind = CELL_NO_HARM_SEEN;
     cell->lengths.harmless_up_to = cell->lengths.bound;
     cell->search.record.has_harm = has_found_harm(search, &result.swept);
+    /* Not every order was covered if a search did not finish, or if one run has several ties. For that, all ties within
+     * protocols count as one. */
     if (end == TIES_OPEN || c->ties.repeats_outside)
         cell->search.reached.unordered = ties_nodes(&c->ties, search->sp);
     if (result.lacks_replay) {
         cell_give_up(cell, OPEN_BY_POLL);
         return;
     }
-    if (end >= TIES_UNSHOWN) {
+    /* TIES_UNSHOWN: another order has a finding, but no schedule that could be printed shows it. */
+    if (end == TIES_UNSHOWN || end == TIES_NO_MEMORY) {
         cell_give_up(cell, end == TIES_UNSHOWN ? OPEN_BY_TIE : OPEN_BY_MEMORY);
         return;
     }
@@ -389,6 +394,8 @@ static kind_set choose_offers(struct row_search *search)
     for (uint32_t i = 0; i < sp->n_offers; i++) {
         const struct offer *offer = &sp->offers[i];
         const enum row row = row_of(sp, i);
+        /* Offers of ROW_NONE are choices of timing, which every row has. An offer with a stand-in is left to that one,
+         * which has the same effect. */
         if (row == ROW_NONE || (row == search->row && explore_stand_in(sp, i) == i))
             offers_add(search->offers, i);
         if (row != search->row)
@@ -400,7 +407,7 @@ static kind_set choose_offers(struct row_search *search)
     }
     if (cell->lengths.bound < cell->lengths.untried.most)
         cell->lengths.untried = (struct lengths){0};
-    cell->said = sp->said;
+    cell->said = sp->said; /* the file restricts the faults, so it may have left some kinds out of this row */
     cell->only_kinds = sp->said && (row_kinds(search->row) & ~kinds) != 0 ? kinds : 0;
     return kinds;
 }
@@ -414,7 +421,7 @@ static bool has_messages(const struct model_plan *p)
 static bool has_replicas_without_data(const struct model_plan *p)
 {
     for (uint32_t i = 0; i < p->n_replica_sets; i++)
-        if (p->replica_sets[i].services == 1)
+        if (p->replica_sets[i].services == 1) /* the replica's own service, and no other */
             return true;
     return false;
 }
@@ -443,7 +450,8 @@ static void fill_row_of_single_faults(struct row_sweep *sweep, bool varies_ties)
 static void fill_cell(struct row_sweep *sweep, bool varies_ties)
 {
     struct row_search *search = &sweep->search;
-    if (search->row >= ROW_WRITES_LOST)
+    const bool measures_failover = search->row >= ROW_WRITES_LOST; /* that row, and those of outages */
+    if (measures_failover)
         measure_failover(search->d, search->sp, search->row, search->cell);
     else if (row_is_takeover(search->row))
         measure_takeover(search->sp, search->row, search->cell);
@@ -460,7 +468,7 @@ static void add_details(struct row_sweep *sweep)
 {
     struct row_search *search = &sweep->search;
     const bool is_shown = !search->d->quick && !sweep->of_cell->ended;
-    const bool may_fail = is_shown && search->cell->kind > CELL_SAFE;
+    const bool may_fail = is_shown && search->cell->kind > CELL_SAFE; /* it has a finding, or is undecided */
     if (may_fail && search->row == ROW_WORKER_PAUSES)
         find_old_value(search);
     if (may_fail && (search->row == ROW_WORKER_PAUSES || search->row == ROW_LATE)) /* these can delay a release */
@@ -474,12 +482,14 @@ static void add_details(struct row_sweep *sweep)
 
 /* --- setting a search up ------------------------------------------------------------------------------------- */
 
-/* Whether runs may end in a steady state. That state proves that the data is final, but only observes the locks. A
- * repeated token counts as a rule about data, because it harms only through a write. */
+/* Whether runs may end early, in a steady state (model/queries/steady.h). In that state the data is proved to be final,
+ * but the locks have only been watched for a while. So all harm must be about data. A repeated token counts as a rule
+ * about data, because it harms only through a write. */
 static bool only_data_is_harm(const struct space *sp, rule_set harms)
 {
     const rule_set of_data = usual_harms() | ERRORS_WANTED | RULES_OF_RESULTS | RULE_BIT(INV_TOKEN_ORDER) |
                              harms_only_with_same_token(sp->whole);
+    /* From `fencepost 2` on, a lock that is held for ever is a failure. It does not prevent the early end. */
     const rule_set stuck_lock = sp->c.model.language >= 2 ? RULE_BIT(INV_NO_LOCK_FOREVER) : 0;
     return (harms & ~of_data & ~stuck_lock) == 0;
 }

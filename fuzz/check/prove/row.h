@@ -8,6 +8,16 @@
  * harm sooner.
  *
  * A cell begins as undecided. It is CELL_NO_HARM_SEEN only after a complete sweep in which every run had a verdict.
+ * The dangerous error is to reach that kind in any other way. Words:
+ *
+ *     space     the compiled design with one timing, and its menu of faults. An *offer* is one fault of the menu
+ *     harms     the rules whose violation makes the design unsafe. A sweep ends at the first
+ *     lesser    rules that are reported but do no harm, such as two holders. A sweep goes on past them, so its result
+ *               has both `found`, and `rest`: how the sweep ended apart from that finding
+ *     untried   a range of lengths that the sweeps leave out, and that the cell notes (keepalive.h)
+ *     excuse    a reason for which the judge lets a run pass, such as a fault that never ends
+ *     quick     a design of which only the verdict is needed, and no details, as for a proposed fix
+ *     ROW_NONE  the row without faults
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_ROW_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_ROW_H

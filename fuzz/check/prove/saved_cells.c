@@ -12,7 +12,7 @@
 #include "scenarios/src/files/files.h"
 #include "sim/base/shortcut.h"
 
-#define SAVED_BYTES (ROW_OWN_FAULTS * sizeof(struct check_cell))
+#define SAVED_BYTES (ROW_OWN_FAULTS * sizeof(struct check_cell)) /* the rows before that one are SINGLE_ROWS */
 
 /* False: this design is not shared. A cell has line numbers, so the name depends on the file too. */
 static bool find_path(const struct design *d, char path[PLACE_BYTES])
@@ -42,7 +42,8 @@ void cells_load(struct design *d)
     free(bytes);
 }
 
-/* An undecided cell may be decided by a command with a greater budget. If the write fails, it searches too. */
+/* Nothing is saved if a cell is undecided, because the second command may have a greater budget. A failed write is no
+ * error: that command then searches by itself. */
 void cells_save(const struct design *d)
 {
     char path[PLACE_BYTES];

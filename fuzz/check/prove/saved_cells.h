@@ -4,7 +4,8 @@
  *
  * `make coverage` shows each lesson and its fix in a coverage report, and then again on the lesson's own page. The
  * first command saves the cells in the folder check_options.proofs, and the second one reads them. The files are plain
- * memory, so the folder must be temporary, and both commands must be the same program.
+ * memory, so the folder must be temporary, and both commands must be the same program. Only a command with
+ * check_options.lines saves, and only one without it reads.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_SAVED_CELLS_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_SAVED_CELLS_H

@@ -152,8 +152,8 @@ bool gains_nothing(const struct column *c, enum row row)
     const struct cell_progress *search = &d->cell[row].search;
     if (!is_second_search(d) || !has_used_first_round(d, row) || c->reducing & ROW_BIT(row))
         return false;
-    if (search->reached.polls.rounds >= search->work / WORK_PER_SKIPPED_POLL ||
-        has_skipped_rounds(&search->reached.rounds))
+    const bool has_skipped_many_polls = search->reached.polls.rounds >= search->work / WORK_PER_SKIPPED_POLL;
+    if (has_skipped_many_polls || has_skipped_rounds(&search->reached.rounds))
         return false;
     if (!d->reduces)
         return true;
@@ -193,6 +193,7 @@ static void take_cell(struct column *c, enum row row)
         cell.search.reached.is_reduced = false;
         cell.lengths.harmless_up_to = 0;
     } else if (cell_is_lesser(exact->kind) && cell_is_worse(exact, &cell)) {
+        /* The exact search has the worse finding, such as two holders. The evidence against harm is the second's. */
         cell = *exact;
         cell.search = c->second[row].search;
         cell.sample = c->second[row].sample;
@@ -214,7 +215,8 @@ static bool is_unsafe(const struct column *c)
     return any;
 }
 
-/* A cell gets at most half of the budget. Once a design is known to be unsafe, exact cells are worth little waiting. */
+/* Whether the exact searches would exceed the budget, judged by the second searches that only skipped polls or rounds.
+ * A cell gets at most half of the budget. Once a design is known to be unsafe, exact cells are worth little waiting. */
 static bool exact_polls_are_too_many(const struct table *t, const struct column *c)
 {
     uint64_t all = 0, most = 0;
@@ -248,6 +250,7 @@ static uint64_t work_beyond_budget(const struct column *c)
     return has_failed ? d->work : 0;
 }
 
+/* Takes the row's second cell, or gives the row up, or lets its exact search go on. */
 static void take_or_wait(const struct table *t, struct column *c, enum row row)
 {
     struct design *d = c->d;
@@ -261,11 +264,12 @@ static void take_or_wait(const struct table *t, struct column *c, enum row row)
             take_cell(c, row);
         return;
     }
-    /* With a greater budget, the second search would be the first to end. */
+    /* The second search is undecided. A greater budget would let it end before the exact one, so its estimate is the
+     * least work that could decide the row. */
     d->cell[row].search.least_needed = cell_work_needed(second);
     const bool exact_search_is_hopeless = second->why == OPEN_BY_WORK && !second->search.reached.is_reduced &&
                                           work_without_skipping(second) > column_budget(t, c);
-    if (second->why == OPEN_BY_POLL && has_failed) {
+    if (second->why == OPEN_BY_POLL && has_failed) { /* it found harm that did not replay as written */
         d->cell[row].why = OPEN_BY_POLL;
     } else if (exact_search_is_hopeless) {
         row_cut_short(d, row, OPEN_BY_WORK);

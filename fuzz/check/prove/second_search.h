@@ -15,9 +15,14 @@
  *     the estimate exceeds the budget     the second search counts, and the exact one ends
  *     else                                the exact search goes on. The second counts if that fails or is stopped
  *
- *  1. No row is searched a third time. If a search without polls and rounds is too long as well, it goes on from where
- *     it is as a reduced search.
+ *  1. No row is searched a third time. If a search that skips polls and rounds is too long as well, it goes on from
+ *     where it is as a reduced search.
  *  2. A reduced cell replaces an exact search only after that has had a 16th of the budget, or if the design is unsafe.
+ *  3. A wrong estimate only costs time, or gives a weaker verdict. The dangerous errors are to replace harm that the
+ *     exact search has found, and to take a harmless second cell without its notes of what was left out.
+ *
+ * A *reduced* search tries each situation of a loop only once, so it proves nothing. A design's `work_for_proof` is 0
+ * as long as a proof is expected. Once that is given up for lack of work, it estimates what the proof would take.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_SECOND_SEARCH_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_SECOND_SEARCH_H

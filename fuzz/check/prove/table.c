@@ -4,7 +4,8 @@
  *
  * Most designs of a file differ only in their *gates*, which are safeguards that a case can switch off. Such designs
  * are *kin*. A search that never asked for those gates goes the same way in both designs, so one job serves both. For
- * that, kin take their turns in a row one after another.
+ * that, kin take their turns in a row one after another. The dangerous error is to share a cell that the design's own
+ * search would not have found: see would_find_the_same().
  */
 #include "fuzz/check/prove/table.h"
 

@@ -196,8 +196,7 @@ static struct timing timing_after(struct workers *all, const struct worker_start
     return timing;
 }
 
-/* Workers with one role are interchangeable, so only one of them has to go first. */
-/* Of workers that are alike, one stands for all: the one that `role` names. */
+/* Workers that are alike are interchangeable, so only one of them has to go first: the one that `role` names. */
 static bool goes_first(const struct workers *all, const struct worker_start *worker)
 {
     bool has_rival = false;

@@ -220,7 +220,8 @@ static void find_full_mailbox(const struct compiled *c, struct check_cell *cell)
     run_free(r);
 }
 
-/* Returns a tied line whose deadline no run can miss, because it is judged only up to the file's end; or 0. */
+/* A line of a rule is *tied* if it holds only with the file's own end, and so is judged only up to there. Returns a
+ * tied line whose deadline is so long that no run can miss it by then; or 0. */
 static uint32_t line_with_long_deadline(const struct model_plan *p, const struct tied_lines *tied)
 {
     for (uint32_t i = 0; i < p->n_own_lines; i++)
@@ -246,6 +247,7 @@ void check_vacuity(const struct design *d, struct space *written, const struct t
 {
     const struct model_plan *p = &written->c.model;
     const struct granters_used used = granters_used(p);
+    /* p->leadership is 1 + the lock that `lead` takes, or 0. It is added only if the file restricts the faults. */
     const uint64_t leadership = p->leadership != 0 && written->said ? granter_bit(p->leadership - 1U) : 0;
     uint64_t without_witness = used.by_several | leadership;
     uint32_t unpromoted = NONE32;

@@ -13,8 +13,13 @@
  *  - it can promote a standby, but never does so after an acknowledged write;
  *  - a number, or a side effect without a key, grows for ever, and the file has no rule of its own;
  *  - it has no lock, job, rule or data with a final value;
+ *  - it has locks or queues, but none that two workers use;
+ *  - nodes that talk to each other share data or a side effect that no requirement is about;
+ *  - a mailbox drops messages even without faults;
  *  - a run ends before one of its rules is decided;
  *  - some step first runs so long after `until` that no fault reaches it, or that some line is no longer judged.
+ *
+ * A missed gap is the dangerous error, because the design can then be called SAFE.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_WITNESS_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_WITNESS_H

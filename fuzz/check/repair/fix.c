@@ -4,6 +4,9 @@
  *
  * A *part* is one edit, such as "make the store compare tokens", or one safeguard that is switched on. A *set* is one
  * or more parts. `scratch` holds the design of the set that is being tried, and `out` the best fix so far.
+ *
+ * A *gate* is a safeguard that a case can switch on or off. Those below GATES are built in, such as `store-token`.
+ * Those from GATES up to GATES_MAX are the ones that the file declares.
  */
 #include "fuzz/check/repair/fix.h"
 
@@ -22,13 +25,15 @@
 
 #define TABLES_MAX 4
 #define PARTS_MAX (EDITS + GATES_MAX)
-#define SETS_MAX 256
+#define SETS_MAX 256 /* later sets are not tried. They come in the order in which they are made, single parts first */
 #define HARMS_MAX (ROWS * (TABLES_MAX + 1))
 #define PARSE_EVENTS 3000 /* the cost of parsing and compiling a file, in events */
 #define SLOW_TAKEOVER (3600 * NS_PER_S)
 
-#define SIZE_OF_PAIR 2 /* see size_of(). Only sets up to this size are extended by a further edit */
+/* The size of a set is the sum over its parts, and smaller is better. Most parts count 1: see size_of(). */
+#define SIZE_OF_TRANSACTION 2
 #define SIZE_OF_CHECK 3
+#define EXTENDED_SIZE_MAX 2 /* a larger set gets a further part only after it has had a table */
 
 /* The rank of a table is the sum of these, and lower is better. */
 enum {
@@ -123,7 +128,7 @@ static void score(struct search_for_fix *repair, struct set *set, uint32_t most,
 static uint32_t size_of(struct fix part)
 {
     if (part.edits >> EDIT_TRANSACTION & 1)
-        return SIZE_OF_PAIR;
+        return SIZE_OF_TRANSACTION;
     const uint32_t own_checks = UINT32_C(1) << GATE_LEASE_CHECK | UINT32_C(1) << GATE_STOP_ON_LOSS;
     return part.gates & own_checks ? SIZE_OF_CHECK : 1;
 }
@@ -131,11 +136,12 @@ static uint32_t size_of(struct fix part)
 static void add_set(struct search_for_fix *repair, struct fix a, struct fix b, uint32_t size)
 {
     struct fix fix = {a.edits | b.edits, a.gates | b.gates};
-    bool known = (fix.edits >> EDIT_TOKEN & fix.edits >> EDIT_FENCE & 1) ||
-                 (fix.edits >> EDIT_SYNC_ONE & fix.edits >> EDIT_SYNC_ALL & 1);
+    const bool has_both_alternatives = (fix.edits >> EDIT_TOKEN & fix.edits >> EDIT_FENCE & 1) ||
+                                       (fix.edits >> EDIT_SYNC_ONE & fix.edits >> EDIT_SYNC_ALL & 1);
+    bool known = false;
     for (uint32_t i = 0; i < repair->n_sets; i++)
         known |= repair->set[i].fix.edits == fix.edits && repair->set[i].fix.gates == fix.gates;
-    if (!known && repair->n_sets < SETS_MAX)
+    if (!has_both_alternatives && !known && repair->n_sets < SETS_MAX)
         repair->set[repair->n_sets++] = (struct set){.fix = fix, .size = size};
 }
 
@@ -162,19 +168,25 @@ static bool may_restart(const struct design *d)
     return restarts;
 }
 
+/* The gates that the case has switched off for some lock, queue or store, and that could change its runs. */
+static uint32_t lacking_gates(const struct compiled *c)
+{
+    return c->model.off_for_some & ~c->idle & gates_all(&c->own_gates);
+}
+
 /* The file's own safeguards come first: they are what its author had in mind. */
 static void find_parts(struct search_for_fix *repair, struct found_fix *scratch)
 {
-    uint32_t lacking = repair->c->model.off_for_some & ~repair->c->idle & gates_all(&repair->c->own_gates);
-    lacking |= gates_only_assumed(&repair->c->model);
+    const uint32_t lacking = lacking_gates(repair->c) | gates_only_assumed(&repair->c->model);
     for (uint32_t gate = GATES; gate < GATES_MAX; gate++)
         if (lacking >> gate & 1)
-            add_part(repair, (struct fix){0, UINT32_C(1) << gate}, scratch);
+            add_part(repair, (struct fix){.gates = UINT32_C(1) << gate}, scratch);
+    /* The edits from EDIT_SAVE on each save one variable. */
     for (uint32_t edit = 0, end = may_restart(repair->d) ? EDITS : EDIT_SAVE; edit < end; edit++)
-        add_part(repair, (struct fix){EDIT_BIT(edit), 0}, scratch);
+        add_part(repair, (struct fix){.edits = EDIT_BIT(edit)}, scratch);
     for (uint32_t gate = 0; gate < GATES; gate++)
         if (lacking >> gate & 1)
-            add_part(repair, (struct fix){0, UINT32_C(1) << gate}, scratch);
+            add_part(repair, (struct fix){.gates = UINT32_C(1) << gate}, scratch);
     for (uint32_t i = 0; i < repair->n_parts; i++)
         add_set(repair, repair->part[i], repair->part[i], size_of(repair->part[i]));
 }
@@ -199,9 +211,12 @@ static struct set *choose(struct search_for_fix *repair, struct found_fix *scrat
         if (best != NULL && best->left == 0 && set->size >= best->size)
             continue;
         score(repair, set, best == NULL || set->size == 1 ? repair->n_harms : best->left, scratch);
-        if (set->done || set->played < repair->n_harms || (set->left == repair->n_harms && repair->n_harms > 0))
+        const bool is_worse_than_best = set->played < repair->n_harms; /* so score() has stopped early */
+        const bool stops_no_harm = repair->n_harms > 0 && set->left == repair->n_harms;
+        if (set->done || is_worse_than_best || stops_no_harm)
             continue;
-        if (set->left > 0 && set->size <= SIZE_OF_PAIR && (set->size == 1 || is_better(set, best)))
+        const bool is_promising = set->size == 1 || is_better(set, best);
+        if (set->left > 0 && set->size <= EXTENDED_SIZE_MAX && is_promising)
             extend(repair, *set);
         best = is_better(set, best) ? set : best;
     }
@@ -229,6 +244,7 @@ static uint32_t rows_half_done(const struct design *d)
 struct fix_limits {
     uint32_t rank, rows_half_done;
 };
+#define ANY_HALF_DONE ROWS /* as rows_half_done: no limit */
 
 static bool is_within(const struct design *fixed, struct fix_limits most)
 {
@@ -250,6 +266,7 @@ static void work_out_table(struct search_for_fix *repair, struct design *fixed)
 static bool confirm(struct search_for_fix *repair, struct fix fix, struct fix_limits most, struct found_fix *scratch,
                     struct found_fix *out)
 {
+    /* A clean table is not enough, because an edit can also pass by stopping the work: see fix_proof.h. */
     bool is_kept = apply(repair, fix, scratch) && fix_deserves_table(&repair->proof, scratch);
     if (is_kept) {
         work_out_table(repair, &scratch->design);
@@ -274,7 +291,8 @@ static void find_store_writes(const struct model_plan *p, uint32_t lines[2])
             if (k->op == OP_JUMP ||
                 step_is(k, HAS_SIDE_EFFECT)) /* the end of a branch, or a step that cannot be undone */
                 last = NULL;
-            if (k->op != OP_WRITE || k->origin != 0)
+            const bool is_from_protocol = k->origin != 0;
+            if (k->op != OP_WRITE || is_from_protocol)
                 continue;
             if (last != NULL && last->store == k->store && (last->reg != k->reg || k->name_expr != NONE32)) {
                 lines[0] = last->line;
@@ -302,7 +320,7 @@ static void shorten_takeover(struct search_for_fix *repair, struct found_fix *sc
     struct fix fix = {out->fix.edits | UINT64_C(1) << EDIT_KEEPALIVE, out->fix.gates};
     if (design_worst(now) != CELL_HARM && now->cell[ROW_AFTER_CUT].takeover.took >= SLOW_TAKEOVER &&
         fix.edits != out->fix.edits)
-        (void)confirm(repair, fix, (struct fix_limits){rank(now), ROWS}, scratch, out);
+        (void)confirm(repair, fix, (struct fix_limits){rank(now), ANY_HALF_DONE}, scratch, out);
 }
 
 /* The new case must predict what the file's own faults do to it. */
@@ -328,13 +346,13 @@ static void try_sets(struct search_for_fix *repair, uint32_t to_beat, struct fou
         if (set == NULL || (set->left > 0 && (out->text != NULL || repair->only != NULL)))
             break;
         set->done = true;
-        if (confirm(repair, set->fix, (struct fix_limits){to_beat - 1, ROWS}, scratch, out))
+        if (confirm(repair, set->fix, (struct fix_limits){to_beat - 1, ANY_HALF_DONE}, scratch, out))
             to_beat = rank(&out->design);
         extend(repair, *set);
     }
 }
 
-static void search(struct search_for_fix *repair, struct found_fix *scratch, struct found_fix *out)
+static void search_whole(struct search_for_fix *repair, struct found_fix *scratch, struct found_fix *out)
 {
     learn(repair, repair->d);
     try_sets(repair, rank(repair->d), scratch, out);
@@ -345,7 +363,7 @@ static void search(struct search_for_fix *repair, struct found_fix *scratch, str
 }
 
 /* Looks for a fix of the stated requirements alone. Its final table, which the user sees, counts all harm again. */
-static void search_partial(struct search_for_fix *repair, struct found_fix *scratch, struct found_fix *out)
+static void search_for_requirements(struct search_for_fix *repair, struct found_fix *scratch, struct found_fix *out)
 {
     const struct answer *a = repair->d->answer;
     struct narrowing stated = {0};
@@ -382,7 +400,7 @@ static bool is_partial_fix(struct search_for_fix *repair, struct found_fix *fixe
         return false;
     work_out_table(repair, &fixed->design);
     const struct design *d = &fixed->design;
-    if (!is_within(d, (struct fix_limits){rank(repair->d), ROWS}))
+    if (!is_within(d, (struct fix_limits){rank(repair->d), ANY_HALF_DONE}))
         return false;
     return design_worst(d) == CELL_HARM ? fix_is_partly_proved(&repair->proof, fixed)
                                         : fix_is_proved(&repair->proof, fixed);
@@ -390,7 +408,7 @@ static bool is_partial_fix(struct search_for_fix *repair, struct found_fix *fixe
 
 static void try_gates(struct search_for_fix *repair, uint32_t gates, struct found_fix *out)
 {
-    const struct fix fix = {0, gates};
+    const struct fix fix = {.gates = gates};
     const uint32_t known = repair->n_sets;
     if (gates == 0 || out->text != NULL || repair->n_tables >= TABLES_MAX)
         return;
@@ -406,7 +424,7 @@ static void search_offered(struct search_for_fix *repair, struct found_fix *out)
 {
     static struct diags diags;
     const struct scenario *s = repair->d->written;
-    const uint32_t lacking = repair->c->model.off_for_some & ~repair->c->idle & gates_all(&repair->c->own_gates);
+    const uint32_t lacking = lacking_gates(repair->c);
     repair->n_sets = repair->n_tables = 0;
     for (uint32_t gate = GATES; gate < GATES_MAX; gate++)
         try_gates(repair, lacking & UINT32_C(1) << gate, out);
@@ -418,27 +436,30 @@ static void search_offered(struct search_for_fix *repair, struct found_fix *out)
     }
 }
 
-void check_fix(const struct design *designs, uint32_t n, uint32_t which, struct found_fix *out)
+static void search_any_partial(struct search_for_fix *repair, struct found_fix *scratch, struct found_fix *out)
+{
+    search_for_requirements(repair, scratch, out);
+    if (out->text == NULL && !has_only_sampled_harm(repair->d))
+        search_offered(repair, out);
+}
+
+typedef void search_fn(struct search_for_fix *repair, struct found_fix *scratch, struct found_fix *out);
+
+static void run_search(search_fn *search, const struct design *designs, uint32_t n, uint32_t which,
+                       struct found_fix *out)
 {
     const struct design *d = &designs[which];
     static struct diags diags;
     struct search_for_fix *repair = calloc(1, sizeof *repair);
     struct found_fix *scratch = malloc(sizeof *scratch);
     const struct compiled *c = scenario_compile(d->written, d->case_index, 0, 0, &diags);
-    if (d->answer == NULL)
-        *out = (struct found_fix){0};
     if (repair != NULL && scratch != NULL && c != NULL) {
         repair->d = d;
         repair->designs = designs;
         repair->n_designs = n;
         repair->c = c;
         repair->proof = (struct fix_proof){.d = d};
-        if (d->answer == NULL)
-            search(repair, scratch, out);
-        else
-            search_partial(repair, scratch, out);
-        if (d->answer != NULL && out->text == NULL && !has_only_sampled_harm(d))
-            search_offered(repair, out);
+        search(repair, scratch, out);
         if (out->text != NULL)
             predict(out);
         fix_proof_end(&repair->proof);
@@ -446,6 +467,18 @@ void check_fix(const struct design *designs, uint32_t n, uint32_t which, struct 
     compiled_free(c);
     free(scratch);
     free(repair);
+}
+
+void check_fix(const struct design *designs, uint32_t n, uint32_t which, struct found_fix *out)
+{
+    *out = (struct found_fix){0};
+    run_search(search_whole, designs, n, which, out);
+}
+
+void check_partial_fix(const struct design *designs, uint32_t n, uint32_t which, struct found_fix *out)
+{
+    ASSERT(designs[which].answer != NULL && out->text == NULL);
+    run_search(search_any_partial, designs, n, which, out);
 }
 
 /* An idempotency key makes a lease that is too short harmless, but the job still runs twice. So a mistake that

@@ -26,15 +26,16 @@ struct found_fix {
     char claim[512]; /* what the new case predicts; "": that it holds */
     struct scenario *scenario;
     struct design design;      /* its table */
-    bool is_partial;           /* it makes the requirements of the file hold, but leaves other harm */
+    bool is_partial;           /* it was chosen to make the file's requirements hold. `design` shows any other harm */
     bool leaves_first_failure; /* see fix_compare_with_failures() */
     /* If work stays half done: the lines of two writes that lack a transaction because a store has none. Or 0. */
     uint32_t store_writes[2];
 };
 /* Finds the smallest set of edits that leaves no harm in designs[which], or else the set that leaves least. All n
- * designs must have their tables. If no edit helps, a second call after check_requirements() looks for a partial
- * fix. */
+ * designs must have their tables. */
 void check_fix(const struct design *designs, uint32_t n, uint32_t which, struct found_fix *out);
+/* Looks for a partial fix, after check_requirements(). *out comes from check_fix(), and has no fix. */
+void check_partial_fix(const struct design *designs, uint32_t n, uint32_t which, struct found_fix *out);
 /* After design_name_failures(d). It names what the fix leaves, and notes whether that includes the first failure. */
 void fix_compare_with_failures(struct found_fix *fix, const struct design *d);
 void found_fix_free(struct found_fix *f);

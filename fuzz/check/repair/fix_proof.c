@@ -104,7 +104,8 @@ static bool samples_find(const struct design *d, rule_set rule, uint64_t events)
 
 /* If only several faults do harm, the fixed design may survive them only because they now strike at other moments:
  * `after a saves #2` does so once the fix adds a `save`. So samples must not find the failure in it. That says nothing
- * unless they find it in the old design, and then only the file's own safeguards are trusted. */
+ * unless they find it in the old design, and if they do not, few fixes are trusted: those that edit no step, and,
+ * if the example has one fault, those that add no `save`. */
 static bool passes_samples(struct fix_proof *x, const struct found_fix *fixed)
 {
     enum row row;
@@ -117,8 +118,10 @@ static bool passes_samples(struct fix_proof *x, const struct found_fix *fixed)
     if (!x->was_sampled)
         x->is_found_by_samples = samples_find(x->d, example->rule_bit, SAMPLED_EVENTS);
     x->was_sampled = true;
+    const bool only_switches_safeguards_on = fixed->fix.edits == 0;
+    const bool adds_save = fixed->fix.edits >= EDIT_BIT(EDIT_SAVE); /* all edits from EDIT_SAVE on do */
     if (!x->is_found_by_samples)
-        return fixed->fix.edits == 0 || (example->faults == 1 && fixed->fix.edits < EDIT_BIT(EDIT_SAVE));
+        return only_switches_safeguards_on || (example->faults == 1 && !adds_save);
     return !samples_find(&fixed->design, example->rule_bit, 2 * SAMPLED_EVENTS);
 }
 
@@ -129,9 +132,10 @@ static struct work_done *work_of(const struct design *d) { return d->c == NULL ?
 static bool makes_same_changes(struct fix_proof *x, const struct found_fix *fixed)
 {
     enum work_match match = WORK_SAME;
-    if (fixed->told.gates >> GATES != 0) /* a safeguard of the file's own can switch any lines on or off */
+    const bool uses_own_safeguard = fixed->told.gates >> GATES != 0; /* the bits below GATES are the built-in ones */
+    if (uses_own_safeguard) /* it can switch any lines on or off, so compare only what each worker does alone */
         match = WORK_ALONE;
-    else if (!cell_has_no_finding(x->d->cell[ROW_NONE].kind))
+    else if (!cell_has_no_finding(x->d->cell[ROW_NONE].kind)) /* the old design may do too much even without faults */
         match = WORK_ANY_AMOUNT;
     if (x->work == NULL)
         x->work = work_of(x->d);
@@ -188,7 +192,7 @@ static bool still_takes_over(const struct design *old, const struct design *fixe
     if (before->kind == CELL_TAKEOVER && before->takeover.took != NS_NEVER && after->kind == CELL_TAKEOVER &&
         after->takeover.took == NS_NEVER)
         return false;
-    const bool nobody_asked = before->kind == CELL_TAKEOVER && before->takeover.took == 0;
+    const bool nobody_asked = before->kind == CELL_TAKEOVER && before->takeover.took == 0; /* 0: no rival was asking */
     return design_gap(fixed) != GAP_NO_TAKEOVER || design_gap(old) == GAP_NO_TAKEOVER || nobody_asked;
 }
 

@@ -8,6 +8,10 @@
  *  1. stop the failure that the user is shown, and not only at that very moment;
  *  2. still do the design's work: make its changes, elect a leader, and replace a holder that has died;
  *  3. add no warning to the file.
+ *
+ * To accept a false fix is the dangerous error, because the user is told to make it. To refuse a good one only loses
+ * advice. The *table* of a design has a *row* for each kind of fault, whose *cell* has a result and an example run. The
+ * rows before ROW_OWN_FAULTS have at most one fault. The next two have the file's own faults, and several faults.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_REPAIR_FIX_PROOF_H
 #define FENCEPOST_FUZZ_CHECK_REPAIR_FIX_PROOF_H
