@@ -107,6 +107,11 @@ static inline bool step_is_all(const struct instr *k, uint32_t properties)
     return (op_of(k)->properties & properties) == properties;
 }
 
+/* Whether it comes from a protocol, such as `redis-nx`, and not from a program that the user wrote. */
+static inline bool step_is_from_protocol(const struct instr *k) { return k->origin != 0; }
+/* Whether it also is no part of a queue step that the user wrote. The renewals of a lease are an example. */
+static inline bool step_is_protocols_own(const struct instr *k) { return step_is_from_protocol(k) && k->step_end == 0; }
+
 /* --- the members of the unions ------------------------------------------------------------------------------------ */
 
 static inline enum acquire_mode instr_acquire_mode(const struct instr *k)

@@ -135,15 +135,13 @@ bool order_is_doubtful(const struct design *d, struct result_pair *out)
 
 static bool workers_differ(const struct design *d)
 {
-    const struct model_plan *p = &d->c->model;
-    uint32_t first_line = NONE32;
-    for (uint32_t i = 0; i < p->sim->n_processes; i++) {
+    uint16_t previous = NONE16;
+    for (uint16_t i = 0; i < (uint16_t)d->c->sim.n_processes; i++) {
         if (!result_is_worker(d->judge, i))
             continue;
-        const uint32_t line = p->code[main_program(p, i)->code].line;
-        if (first_line != NONE32 && line != first_line)
+        if (previous != NONE16 && !share_program(&d->c->model, previous, i))
             return true;
-        first_line = line;
+        previous = i;
     }
     return false;
 }

@@ -107,8 +107,7 @@ static struct uses find_uses(const struct design *d)
         }
         if (step_is(k, HAS_SIDE_EFFECT) && (k->expr != NONE32 || u.queue.any))
             watch(&u.keyed_effect, names[k->text]);
-        const bool is_from_protocol = k->origin != 0; /* and so not written by the user */
-        u.reads |= !is_from_protocol && step_is(k, READS_DATA);
+        u.reads |= !step_is_from_protocol(k) && step_is(k, READS_DATA);
     }
     for (uint32_t i = 0; i < p->n_replica_sets; i++)
         watch(&u.server, names[p->replica_sets[i].name]);

@@ -29,8 +29,8 @@ static bool may_free_any_holder(const struct model_plan *p, const struct instr *
         return owner_check_is_off || may_be_users_protocol;
     }
     /* Otherwise it must be a statement of the user's that deletes a row of a lock table, or clears its owner. */
-    const bool is_from_protocol = k->origin != 0;
-    if (is_from_protocol || !step_writes_rows(k) || p->tables[k->table].kind != TABLE_LOCK || !statement_gives_up(p, k))
+    if (step_is_from_protocol(k) || !step_writes_rows(k) || p->tables[k->table].kind != TABLE_LOCK ||
+        !statement_gives_up(p, k))
         return false;
     return !statement_asks_for_holder(p, k);
 }

@@ -28,9 +28,6 @@ static bool is_of_a_line(enum row row)
     return (row >= ROW_WORKER_PAUSES && row <= ROW_CUT) || row_is_of_handlers(row);
 }
 
-/* Whether the instruction comes from a protocol, and is not part of a queue step that the user wrote. */
-static bool is_protocols_own(const struct instr *k) { return k->origin != 0 && k->step_end == 0; }
-
 /* A protocol's own code has the line that declares its lock or queue, and that line is no step. */
 struct line_set lines_with_steps(const struct model_plan *p)
 {
@@ -39,7 +36,7 @@ struct line_set lines_with_steps(const struct model_plan *p)
         if (step_has_line(&p->code[i]))
             line_set_put(&steps, p->code[i].line, true);
     for (uint32_t i = 0; i < p->n_code; i++)
-        if (is_protocols_own(&p->code[i]))
+        if (step_is_protocols_own(&p->code[i]))
             line_set_put(&steps, p->code[i].line, false);
     return steps;
 }

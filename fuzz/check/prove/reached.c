@@ -32,7 +32,7 @@ static void add_branches(const struct model_plan *p, const uint8_t *ran, struct 
     for (uint32_t pc = 0; pc < p->n_code; pc++) {
         const struct instr *step = &p->code[pc];
         add_handlers(p, ran, step->handlers, step->line, out);
-        if (!step_is_if(step) || step->origin != 0)
+        if (!step_is_if(step) || step_is_from_protocol(step))
             continue;
         add_branch(p, ran, pc + 1, out);
         const struct branches b = branches_of(p, step);
@@ -42,7 +42,7 @@ static void add_branches(const struct model_plan *p, const uint8_t *ran, struct 
     }
     for (const struct client_plan *c = p->clients; c < p->clients + p->n_clients; c++)
         for (uint32_t i = c->handlers.first; i < c->handlers.first + c->handlers.n; i++)
-            if (p->code[p->handlers[i].code].origin == 0 && p->code[p->handlers[i].code].op != OP_EXIT)
+            if (!step_is_from_protocol(&p->code[p->handlers[i].code]) && p->code[p->handlers[i].code].op != OP_EXIT)
                 add_branch(p, ran, p->handlers[i].code, out);
 }
 
@@ -69,7 +69,7 @@ uint32_t work_never_thrown(const struct design *d, const struct line_set *never_
             const struct handler *own = handler_for(p, step->handlers, ERR_EXCEPTION);
             const struct handler *handler = own != NULL ? own
                                                         : handler_for(p, p->clients[client].handlers, ERR_EXCEPTION);
-            const bool is_users_work = step_can_throw(step) && step->origin == 0 &&
+            const bool is_users_work = step_can_throw(step) && !step_is_from_protocol(step) &&
                                        process_is_users_node(p, process_of_client(p, client));
             if (is_users_work && handler != NULL && line_set_has(never_ran, p->code[handler->code].line))
                 return step->line;

@@ -8,8 +8,8 @@
  * tested or run that was not.
  *
  * `ran` has a byte of RAN_ flags for each instruction, which is 0 if no run came there. Further bytes follow, at the
- * indexes that ran_trigger() and its like give (model/plan/plan.h). A step with `origin` 0 is a line of the user's; any
- * other comes from a protocol. An *own line* is a line of a rule that the file declares, such as `after A: expect B`.
+ * indexes that ran_trigger() and its like give (model/plan/plan.h). An *own line* is a line of a rule that the file
+ * declares, such as `after A: expect B`.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_REACHED_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_REACHED_H

@@ -107,8 +107,7 @@ static bool find_leeway(struct timed_space *t, const struct space *written, cons
 /* Whether a fault could strike at this step, or make a difference to it. */
 static bool is_exposed(const struct instr *step)
 {
-    const bool is_thread_of_protocol = step->origin != 0 && step->step_end == 0; /* such as its renewals */
-    const bool has_line = step_has_line(step) && !is_thread_of_protocol;
+    const bool has_line = step_has_line(step) && !step_is_protocols_own(step);
     return has_line && !step_is(step, IS_SILENT) && op_of(step)->flow != FLOW_END;
 }
 

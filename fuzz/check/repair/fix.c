@@ -291,8 +291,7 @@ static void find_store_writes(const struct model_plan *p, uint32_t lines[2])
             if (k->op == OP_JUMP ||
                 step_is(k, HAS_SIDE_EFFECT)) /* the end of a branch, or a step that cannot be undone */
                 last = NULL;
-            const bool is_from_protocol = k->origin != 0;
-            if (k->op != OP_WRITE || is_from_protocol)
+            if (k->op != OP_WRITE || step_is_from_protocol(k))
                 continue;
             if (last != NULL && last->store == k->store && (last->reg != k->reg || k->name_expr != NONE32)) {
                 lines[0] = last->line;

@@ -53,7 +53,7 @@ static bool is_decided_by_data(const struct model_plan *plan, const struct instr
     if (claim == NULL)
         return false;
     for (const struct instr *step = claim; step < effect; step++) {
-        const bool is_users_if = step_is_if(step) && step->origin == 0; /* any other origin is a line of a protocol */
+        const bool is_users_if = step_is_if(step) && !step_is_from_protocol(step);
         const bool guards_effect = is_users_if && effect < branches_of(plan, step).end;
         if (guards_effect && !reads_job(plan, step, claim))
             return true;

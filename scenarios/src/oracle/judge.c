@@ -212,8 +212,7 @@ static bool loops_change(const struct result_judge *j)
             continue;
         for (uint32_t pc = plan->clients[client].code, end = program_end(plan, client); pc < end; pc++) {
             const struct instr *step = &plan->code[pc];
-            const bool is_from_protocol = step->origin != 0; /* not written in the user's own program */
-            const bool ends_loop_of_user = step_is_periodic(step) && !is_from_protocol;
+            const bool ends_loop_of_user = step_is_periodic(step) && !step_is_from_protocol(step);
             if (ends_loop_of_user && j->subjects.roles[step->jump] & STEP_CHANGE_IN_ROUND)
                 return true;
         }

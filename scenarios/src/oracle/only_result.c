@@ -47,8 +47,7 @@ static bool jobs_end_alike(const struct model_plan *plan, uint32_t table)
 {
     for (uint32_t pc = 0; pc < plan->n_code; pc++) {
         const struct instr *step = &plan->code[pc];
-        const bool is_from_protocol = step->origin != 0; /* not written in the user's own program */
-        const bool is_update_of_user = step->op == OP_UPDATE && step->table == table && !is_from_protocol;
+        const bool is_update_of_user = step->op == OP_UPDATE && step->table == table && !step_is_from_protocol(step);
         if (is_update_of_user && sets_computed_value(plan, step) && !statement_claims(plan, step))
             return false;
     }

@@ -5,10 +5,10 @@
  * find_own_roles() first marks what each step is by itself, such as a change or the end of a round. Then each step
  * inherits "a change follows" from its successors, until nothing is added.
  *
- * Of an instruction, `origin` is not 0 if it comes from a protocol and not from the user. `step_end` is not 0 if it is
- * one of those that a queue step of the user's expands to, and is the same for all of them. STEP_IN_SECTION marks the
- * steps that implement a custom lock (`to acquire`, `to renew`, `to release`). An expression is postfix code that ends
- * with EX_END. In a statement, EX_CAPTURE is a value that the client computes and sends along.
+ * An instruction's `step_end` is not 0 if it is one of those that a queue step of the user's expands to, and is the
+ * same for all of them. STEP_IN_SECTION marks the steps that implement a custom lock (`to acquire`, `to renew`,
+ * `to release`). An expression is postfix code that ends with EX_END. In a statement, EX_CAPTURE is a value that the
+ * client computes and sends along.
  */
 #include "scenarios/src/oracle/roles_part.h"
 
@@ -116,7 +116,7 @@ static bool write_follows(const struct subjects *subjects, uint32_t from)
 uint16_t skipping_branch(const struct subjects *subjects, uint32_t pc)
 {
     const struct instr *step = &subjects->p->code[pc];
-    if (!step_is_if(step) || step->origin != 0 || step->flags & STEP_IN_SECTION)
+    if (!step_is_if(step) || step_is_from_protocol(step) || step->flags & STEP_IN_SECTION)
         return 0;
     const bool writes_if_true = write_follows(subjects, pc + 1);
     const bool writes_if_false = write_follows(subjects, step->jump);

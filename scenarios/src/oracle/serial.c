@@ -761,7 +761,7 @@ static bool loop_has_memory(const struct result_judge *j, uint32_t loop_end)
     const uint32_t loop_begin = plan->code[loop_end].jump;
     const uint64_t *live = &j->flow->live[(size_t)loop_begin * j->flow->live_words];
     for (uint32_t pc = loop_begin; pc < loop_end; pc++) {
-        if (plan->code[pc].origin != 0) /* a step of a protocol */
+        if (step_is_from_protocol(&plan->code[pc]))
             continue;
         const struct var_span set = step_sets(plan, &plan->code[pc]);
         for (uint32_t var = set.first; var < set.first + set.n; var++)

@@ -170,7 +170,7 @@ static bool protocol_chooses_standbys(const struct model_plan *plan, uint32_t se
         if (replica == NONE16 || plan->replicas[replica].set != set)
             continue;
         for (uint32_t pc = plan->clients[i].code; pc < program_end(plan, i); pc++)
-            if (plan->code[pc].op == OP_CONFIGURE && plan->code[pc].origin != 0)
+            if (plan->code[pc].op == OP_CONFIGURE && step_is_from_protocol(&plan->code[pc]))
                 return true;
     }
     return false;

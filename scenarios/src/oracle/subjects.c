@@ -153,7 +153,7 @@ static bool is_user_step(const struct model_plan *plan, const struct instr *step
 {
     if (step->flags & STEP_IN_SECTION)
         return false;
-    if (step->origin == 0)
+    if (!step_is_from_protocol(step))
         return true;
     const bool is_in_queue_step = step->step_end != 0;
     return is_in_queue_step && (step->table == NONE16 || plan->tables[step->table].kind == TABLE_QUEUE);
@@ -193,7 +193,7 @@ bool subject_notes_grant(const struct subjects *subjects, uint32_t subject)
         return false;
     const uint32_t table = table_of_subject(subjects, subject), column = column_of_subject(subjects, subject);
     for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++)
-        if (step->table == table && step->origin == 0 && statement_sets(plan, step, column) != NONE32)
+        if (step->table == table && !step_is_from_protocol(step) && statement_sets(plan, step, column) != NONE32)
             return !column_is_part_of_grant(plan, table, column);
     return false;
 }

@@ -10,7 +10,6 @@
  * Arrays of struct subjects that are "by instruction" are indexed by `pc`. Of an instruction:
  *
  *     of_user      the user wrote it, or a queue step of the user's that expands to it
- *     origin       not 0 if it comes from a protocol
  *     step_end     not 0 if it is part of such an expanded step, which ends there
  *     keeps_for    of its thread: not NONE16 if that thread only renews another's lease
  *     ran[pc]      not 0 if some run without faults reaches it. For an `if`, RAN_TRUE and RAN_FALSE say which way

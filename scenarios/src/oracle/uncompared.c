@@ -46,7 +46,7 @@ static bool adds_to_itself(const struct subjects *subjects, uint32_t subject)
     const struct model_plan *plan = subjects->p;
     const uint32_t table = table_of_subject(subjects, subject), column = column_of_subject(subjects, subject);
     for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++) {
-        if (step->table != table || step->origin != 0)
+        if (step->table != table || step_is_from_protocol(step))
             continue;
         const uint32_t value = statement_sets(plan, step, column);
         if (expr_reads_column(plan, value, column) && expr_adds(plan, value))
@@ -171,8 +171,7 @@ static bool adds_job_that_leaves_no_trace(const struct subjects *subjects, const
 
 static bool is_step_of_grant(const struct subjects *subjects, const struct instr *step)
 {
-    const bool is_of_protocol = step->origin != 0;
-    if (is_of_protocol)
+    if (step_is_from_protocol(step))
         return true;
     return statement_serves_grant(subjects->p, step) && !adds_job_that_leaves_no_trace(subjects, step);
 }
@@ -196,7 +195,7 @@ static bool needs_no_judge(const struct result_judge *j, const struct instr *ste
     if (expires && subjects->read_midway[subject]) /* a requirement reads it during the run, while it is there */
         return true;
     if (expires && is_table_subject(subjects, subject)) {
-        const bool is_delete_of_user = step->op == OP_ERASE && step->origin == 0;
+        const bool is_delete_of_user = step->op == OP_ERASE && !step_is_from_protocol(step);
         return !is_delete_of_user || rows_are_markers(subjects->p, step->table);
     }
     if (!belongs_to_grant(subjects, subject))
