@@ -13,7 +13,7 @@ lint_c() {
     [ -z "${FENCEPOST_SHALLOW:-}" ] || nodes=1000
     headers=$(new -name '*.h' | paste -sd '|' -)
     new -name '*.c' | xargs -P "$JOBS" -I FILE_NAME clang-tidy --quiet --header-filter="$headers" FILE_NAME -- \
-        -std=c11 -I. -Imodel/native -D_POSIX_C_SOURCE=200809L -D_XOPEN_SOURCE=700 -D_FILE_OFFSET_BITS=64 -fno-caret-diagnostics \
+        -std=c23 -I. -Imodel/native -D_POSIX_C_SOURCE=200809L -D_XOPEN_SOURCE=700 -D_FILE_OFFSET_BITS=64 -fno-caret-diagnostics \
         -Xclang -analyzer-config -Xclang max-nodes=$nodes
 }
 
@@ -39,9 +39,10 @@ lint_python_types() {
 
 # The scripts of a page share their names, so tsc reads the old ones too. Only errors in new ones count.
 lint_browser() {
+    PATH=$BUILD/typescript/node_modules/.bin:$PATH
     need tsc || return
     { echo "$scripts" && echo reports/page/viewer/*.js; } |
-        xargs tsc --allowJs --checkJs --noEmit --target es2020 --lib es2020,dom,dom.iterable >"$BUILD/log/tsc"
+        xargs tsc --allowJs --checkJs --noEmit --strict false --target es2020 --lib es2020,dom,dom.iterable >"$BUILD/log/tsc"
     ! grep '^[^ ]' "$BUILD/log/tsc" | grep -vFf .ci/sources.txt
 }
 

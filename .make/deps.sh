@@ -23,28 +23,17 @@ fuzzer_runtime() { # prints libFuzzer's file, if clang has it
     done
 }
 
-# The runtime is a package of its own, named after clang's version, or the version that apt would install.
-runtime_package() { # [SUFFIX]
-    version=$(clang -dumpversion 2>/dev/null | cut -d. -f1)
-    [ -n "$version" ] ||
-        version=$(apt-cache depends clang 2>/dev/null | sed -n 's/.*Depends: clang-\([0-9]*\)$/\1/p' | head -n 1)
-    if [ -n "$version" ]; then
-        echo "libclang-rt-$version-dev${1:-}"
-    elif ! have apt-get; then
-        echo "libclang-rt-dev${1:- (libFuzzer)}"
-    fi
-}
+# Debian names these packages after clang's version.
+clang_version() { if knows_c23 clang; then clang -dumpversion | cut -d. -f1; else echo "$CLANG_VERSION"; fi; }
 
 wants_fuzz() {
-    have clang || want clang
-    [ -n "$(fuzzer_runtime)" ] || want "$(runtime_package)"
+    knows_c23 clang && [ -n "$(fuzzer_runtime)" ] || want "clang-$(clang_version)" "libclang-rt-$(clang_version)-dev"
 }
 
 wants_coverage() { have lcov || want lcov; }
 
 wants_playground() {
-    have clang || want clang
-    can_wasm || want lld wasi-libc "$(runtime_package -wasm32)"
+    can_wasm || want "clang-$(clang_version)" "lld-$(clang_version)" wasi-libc "libclang-rt-$(clang_version)-dev-wasm32"
 }
 
 wants_test() {
@@ -80,19 +69,16 @@ wants_test() {
 
 wants_ci() {
     have make || want make
-    have gcc || want gcc libc6-dev
-    have clang-tidy || want clang-tidy
+    clang-tidy --version 2>/dev/null | grep -q "version $(clang_version)\." || want "clang-tidy-$(clang_version)"
     have shellcheck || want shellcheck
     python_with flake8 >/dev/null || want flake8
     python_with mypy >/dev/null || want mypy
     [ -d /usr/lib/python3/dist-packages/psycopg2-stubs ] || want python3-typeshed
-    have tsc || [ -z "$(sh .ci/new_files.sh -name '*.js' ! -name '*_test.js')" ] || want node-typescript
     have python3 || want python3
     have chromium || have chromium-browser || have google-chrome || want chromium
-    have npm || want npm
     have gdb || want gdb
     have valgrind || want valgrind
-    have clang-format || want clang-format
+    have clang-format-14 || want clang-format-14
 }
 
 wants_nightly() {
@@ -102,7 +88,7 @@ wants_nightly() {
     have qemu-s390x || want qemu-user
     have dpkg-shlibdeps || want dpkg-dev
     have patroni || want python3-etcd patroni # its service starts only if it has been configured
-    have llvm-objcopy || want llvm
+    llvm-objcopy --version 2>/dev/null | grep -q "version $(clang_version)\." || want "llvm-$(clang_version)"
     have lintian || want lintian
     [ -x /usr/sbin/mariadbd ] || want mariadb-server-core
     have mariadb || want mariadb-client-core
@@ -148,13 +134,17 @@ install_missing() {
     }
 }
 
-# npm itself is large, so only `ci` installs it.
-npm_into() { # FOLDER PACKAGE...
+NODE_VERSION=26
+has_node() { have npm && [ "$(node -p 'parseInt(process.versions.node)' 2>/dev/null)" -ge $NODE_VERSION ] 2>/dev/null; }
+
+npm_into() { # FOLDER PACKAGE@VERSION...
     folder=$BUILD/$1 absent=
     shift
-    for package in "$@"; do [ -d "$folder/node_modules/${package%@*}" ] || absent=yes; done
+    for package in "$@"; do
+        grep -Eqs "\"version\": ?\"${package##*@}\"" "$folder/node_modules/${package%@*}/package.json" || absent=yes
+    done
     [ -n "$absent" ] || return 0
-    have npm || { echo "deps: there is no npm here, so the tests with its packages are skipped"; return; }
+    has_node || { echo "deps: there is no Node.js $NODE_VERSION with npm here, so the tests with $1 are skipped"; return; }
     echo "deps: installing $* into $folder"
     npm install --prefix "$folder" --ignore-scripts --no-audit --no-fund "$@" \
         >"$BUILD/log/npm" 2>&1 </dev/null || tail -n 3 "$BUILD/log/npm"
@@ -234,7 +224,6 @@ claim_build
 mkdir -p "$BUILD/log"
 case " $* " in *" nightly "*)
     have actionlint || conda_into actionlint actionlint
-    conda_into compilers gcc clang
     conda_into zig zig
     conda_into lcov-conda lcov
     ;;
@@ -254,19 +243,24 @@ else
     fi
     echo "deps: installing $missing"
     without_cluster install_missing || tail -n 3 "$BUILD/log/apt"
+    find_clang
     look "$@"
     [ -z "$missing" ] || echo "deps: still missing, so some targets or tests will be skipped: $missing"
 fi
 
 case " $* " in *" test "* | *" ci "*) ;; *) exit 0 ;; esac
 # For reports/tests/export/readers_test.sh, reports/tests/cli/colours_test.sh and reports/tests/survey/browser_test.py.
-npm_into readers @mermaid-js/tiny@11.17.2 edn-data@1.2.2 vscode-textmate@9.4.0 vscode-oniguruma@2.0.1 axe-core@4.10.3
+npm_into readers @mermaid-js/tiny@12.4.0 edn-data@1.3.1 vscode-textmate@9.4.1 vscode-oniguruma@2.0.1 axe-core@4.14.2
 # For the tests of real programs.
-npm_into clients ioredis@5.4.1 redlock@5.0.0-beta.2 redis-semaphore@5.6.2 pg@8.13.1
+npm_into clients ioredis@6.2.0 redlock@5.0.0-beta.2 redis-semaphore@6.0.0 pg@8.23.1
 unpack_servers
-# For reports/tests/counts/coverage_test.sh.
-case " $* " in *" ci "*) unpack_gawk ;; esac
-# For sim/tests/real/heavy_servers_test.sh and scenarios/tests/real/bugs_test.sh.
+# For reports/tests/counts/coverage_test.sh and .ci/lint.sh.
+case " $* " in *" ci "*)
+    unpack_gawk
+    npm_into typescript typescript@7.1.2
+    ;;
+esac
+# For sim/tests/real/heavy_servers_test.sh and scenarios/tests/real/bugs_test.sh, whose bugs are in these versions.
 case " $* " in *" nightly "*)
     unpack_rabbitmq
     unpack_newest_lcov

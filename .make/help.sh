@@ -49,6 +49,6 @@ make bench-native     nodes in C, beside a plain random loop
 make bench-real       a run of real programs, beside the same programs outside the engine; and in a large project
 make bench-peers      install ns-3, SystemC and Spin with apt, and compare their speed with ours; ONLY=paxos: five bugs, beside Spin
 make top              the ten longest functions
-make deps-ci          cross compilers, the newest gcc and clang, zig, musl, qemu-user, valgrind, linters, chromium
+make deps-ci          cross compilers, zig, musl, qemu-user, valgrind, linters, chromium
 make format, distclean
 END

@@ -19,15 +19,15 @@ need_libfuzzer() {
     # shellcheck disable=SC2086 # a compiler can have options, and LDFLAGS is a list of flags
     for clang in "${CC:-clang}" clang; do
         if [ "$clang" = clang ]; then have clang; else $clang --version 2>/dev/null | grep -q 'clang version'; fi || continue
-        if $clang -fsanitize="$1" ${LDFLAGS:-} -o "$probe" "$probe.c" >"$probe.err" 2>&1; then
-            [ -z "$problem" ] || echo "note: $CC has no libFuzzer, so $(command -v clang) builds the fuzzer." >&2
+        if $clang -std=c23 -fsanitize="$1" ${LDFLAGS:-} -o "$probe" "$probe.c" >"$probe.err" 2>&1; then
+            [ -z "$problem" ] || echo "note: $CC lacks C23 or libFuzzer, so $(command -v clang) builds the fuzzer." >&2
             return 0
         fi
-        problem="$(command -v "$clang" || echo "$clang") has no libFuzzer (its message is in $probe.err)"
+        problem="$(command -v "$clang" || echo "$clang") lacks C23 or libFuzzer (its message is in $probe.err)"
     done
     cat >&2 <<END
-Cannot fuzz: ${problem:-there is no clang on the PATH}. Install a clang with libFuzzer, or name one, as in CC=clang-19:
-  Debian, Ubuntu:  make deps FOR=fuzz   (it installs clang and libclang-rt-dev)
+Cannot fuzz: ${problem:-there is no clang on the PATH}. Install a clang with libFuzzer, or name one, as in CC=clang-$CLANG_VERSION:
+  Debian, Ubuntu:  make deps FOR=fuzz   (it installs clang $CLANG_VERSION and its runtime)
   Fedora:          dnf install clang compiler-rt
   macOS:           brew install llvm && export PATH="\$(brew --prefix llvm)/bin:\$PATH"
 This searches a scenario without libFuzzer:

@@ -179,7 +179,7 @@ portable/(outputs\\.sums|[^/]*/(cache/.*|digests|outputs\\.sums|election|golden/
 bench-native/(sim|loop|node\\.c|(s|long)\\.fence|answer)
 bench_fuzz/((seeds|kept)/($FUZZ_INPUTS)|out|executed|nothing|[a-z]+\\.cost)
 peers/(hold_(ns3|systemc)|lock\\.out|rounds|(paxos/)?pan(\\.[bchmpt])?|paxos/(paxos\\.pml(\\.trail)?|log|cpu|seeds))
-(readers|clients|bugs)/([^/]*@[^/]*/)?(node_modules/.*|package(-lock)?\\.json)
+(readers|clients|bugs|typescript)/([^/]*@[^/]*/)?(node_modules/.*|package(-lock)?\\.json)
 clients/bin/(redis-server|redis-sentinel|etcd)
 (rabbitmq|gawk)/(usr|etc|lib|var)/.*
 (actionlint|compilers|zig|lcov-conda|lcov-newest|mypy)/.*

@@ -1,13 +1,15 @@
 #!/bin/sh
 # make portable: the digest of every case, from every compiler and machine at hand, against the golden ones; and the bytes
 # of some pages, exports and findings against those of the first.
-# The newest gcc and clang also compile the tests. For macOS and FreeBSD, the program and the tests are only linked.
+# clang also compiles the tests. For macOS and FreeBSD, the program and the tests are only linked.
 # ONLY is a regular expression for the names of the builds to try.
 # Warnings fail a build by gcc or clang where CI is set, and no other: the rest is the plain build's business.
 . .make/steps.sh
 
-# make deps-ci installs these from conda-forge.
-newest=$BUILD/compilers/bin zig=$BUILD/zig/bin/zig
+# make deps-ci installs it from conda-forge.
+zig=$BUILD/zig/bin/zig
+
+export REALGCC=gcc # for musl-gcc, which would take Debian's own gcc
 
 golden=scenarios/golden.digests
 [ -s "$golden" ] || { echo "there is no $golden: make bless"; exit 1; }
@@ -16,6 +18,7 @@ golden=scenarios/golden.digests
 #
 # Compiling takes far longer than the runs, so only the -O3 builds optimise the Makefile's COLD folders. musl-gcc is gcc
 # with another libc, so one build tries both. gcc's sanitizers are in make test.
+# Debian's cross compilers are too old for C23, so clang compiles for those machines, with their libraries and linkers.
 variants() {
     can musl-gcc -static || echo 'gcc -O0, char unsigned|gcc||-O0 -funsigned-char|'
     cat <<END
@@ -23,11 +26,9 @@ gcc -O3|gcc||-O3|
 clang -O0|clang||-O0|
 clang -O3|clang||-O3|
 musl, gcc -O0, char unsigned|musl-gcc||-O0 -funsigned-char -static|
-i686 (32 bits)|i686-linux-gnu-gcc||-O1 -static|
-s390x (big-endian)|s390x-linux-gnu-gcc|$(emulator s390x)|-O1 -static|
+i686 (32 bits)|clang||--target=i686-linux-gnu -O1 -static|
+s390x (big-endian)|clang|$(emulator s390x)|--target=s390x-linux-gnu -O1 -static|
 clang sanitizers|clang||$FUZZED_SANITIZED|fuzz/sanitized
-newest gcc -O2|$newest/gcc||-O2|
-newest clang -O0|$newest/clang||-O0|
 END
 }
 
@@ -53,13 +54,13 @@ variant() { # directory, compiler, emulator, flags, directory of the build
     have "$2" || { echo "skipped: no $2 here"; return 77; }
     can_run=$3
     can "$2" $4 || { echo "skipped: $2 $4 makes nothing that runs here"; return 77; }
-    case $2 in
-    gcc | musl-gcc | clang) warnings=${WERROR:-} tests= ;;
-    "$newest"/*) warnings=${WERROR:-} tests="$5/tests drivers" ;;
-    *) warnings='' tests= ;;
+    warnings=${WERROR:-} tests=
+    case "$2 $4" in
+    "clang -O0") tests="$5/tests drivers" ;;
+    *--target=*) warnings= ;;
     esac
     # Only gcc has warnings that need optimisation.
-    case "$2 $4" in "gcc -O3" | "$newest/gcc -O2") cold= ;; *) cold=-O0 ;; esac
+    case "$2 $4" in "gcc -O3") cold= ;; *) cold=-O0 ;; esac
     $MAKE -s -j"$JOBS" SAY=@ BUILD="$5" CC="$2" CFLAGS="$4" COLD_CFLAGS=$cold LDFLAGS= WERROR="$warnings" \
         "$5/fencepost" $tests || return 1
     mkdir -p "$1"

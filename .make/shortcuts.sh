@@ -10,7 +10,7 @@ mkdir -p "$here"
 is_noticed() {
     sed "$2" "$1" >"$here/broken.c"
     if cmp -s "$1" "$here/broken.c"; then echo "$1 no longer has the line that '$2' changes" && return 1; fi
-    ${CC:-cc} -std=c11 -O1 -w -I. -D_POSIX_C_SOURCE=200809L -D_DARWIN_C_SOURCE -D_FILE_OFFSET_BITS=64 -o "$here/tests" \
+    ${CC:-cc} -std=c23 -O1 -w -I. -D_POSIX_C_SOURCE=200809L -D_DARWIN_C_SOURCE -D_FILE_OFFSET_BITS=64 -o "$here/tests" \
         "$here/broken.c" sim/tests/test.c "$BUILD/fuzz/tests/grid_test.o" "$BUILD/fuzz/tests/early_end_test.o" \
         "$BUILD/scenarios/tests/analysis/symmetry_test.o" "$BUILD/all.a" || return
     "$here/tests" "$3" >"$here/out" 2>&1

@@ -27,6 +27,18 @@ export UBSAN_OPTIONS=print_stacktrace=1:${UBSAN_OPTIONS:-}
 
 have() { command -v "$1" >/dev/null 2>&1; }
 
+knows_c23() { $1 -std=c23 -E -x c /dev/null >/dev/null 2>&1; }
+
+# Debian 12's `clang` is too old for C23. Its newer ones have their version in their names, but each also has a folder
+# with the plain names of the compiler, clang-tidy and the linker.
+CLANG_VERSION=22
+find_clang() {
+    if have "clang-$CLANG_VERSION" && ! knows_c23 clang; then
+        PATH=$(dirname "$("clang-$CLANG_VERSION" -print-prog-name=clang)"):$PATH
+    fi
+}
+find_clang
+
 # python_with MODULE: prints a Python that has it. Debian's modules belong to /usr/bin/python3, which may not be the first.
 python_with() {
     for python in /usr/bin/python3 python3; do
@@ -96,10 +108,11 @@ can() {
 }
 can_run=
 
-WASM_CC="clang --target=wasm32-wasi${WASI_SYSROOT:+ --sysroot=$WASI_SYSROOT}"
+# clang prefers the name wasm32-wasip1, but Debian's wasi-libc has only the old one.
+WASM_CC="clang -Wno-deprecated --target=wasm32-wasi${WASI_SYSROOT:+ --sysroot=$WASI_SYSROOT}"
 can_wasm() {
     mkdir -p "$BUILD/log"
-    echo 'int main(void) { return 0; }' | $WASM_CC -x c -o "$BUILD/log/can.wasm" - >/dev/null 2>&1
+    echo 'int main(void) { return 0; }' | $WASM_CC -std=c23 -x c -o "$BUILD/log/can.wasm" - >/dev/null 2>&1
 }
 
 # refused_skips LOG COUNT: prints the skips that ALLOWED_SKIPS does not allow, and fails if there is none.

@@ -221,7 +221,7 @@ length($0) > 120 { breach("longer than 120 columns") }
     path = $0
     sub(/^[^<]*</, "", path)
     sub(/>.*/, "", path)
-    if (path !~ /^(stdbool|stddef|stdint|limits|inttypes|string)\.h$/) {
+    if (path !~ /^(stdckdint|stddef|stdint|limits|inttypes|string)\.h$/) {
         group = path == "stdlib.h" ? "alloc" : path ~ /^(time|sys\/resource|sys\/time)\.h$/ ? "clock" : \
                 path ~ /^(math|float)\.h$/ ? "float" : path ~ /^(ctype|locale|wchar|wctype|threads|pthread)\.h$/ ? "never" : "stdio"
         if (!allowed(group)) breach("a header of libc that this folder has no use for: <" path ">")
@@ -283,21 +283,21 @@ for file in sim/world.h model/world/state.h model/judge/invariant.h; do
     for name in $(awk '/^struct [a-z_0-9]+ \{/ { name = $2; pointer = 0 }
                        name && /^[^\/]*[ *]\*[a-z_]+(\[.*\])?;/ { pointer = 1 }
                        /^\};/ { if (name && !pointer) print name; name = "" }' "$file"); do
-        grep -q "_Static_assert(sizeof(struct $name) " "$file" ||
+        grep -q "static_assert(sizeof(struct $name) " "$file" ||
             echo "$file: struct $name does not assert its size" >>"$bad"
     done
 done
 
 # And wherever a struct asserts its size, the compiler finds no padding in it. Padding is added up by the
 # compiler's own warning, whose line is looked up in the file.
-asserted=$(grep -l '_Static_assert(sizeof(struct ' $sources /dev/null 2>/dev/null)
+asserted=$(grep -l 'static_assert(sizeof(struct ' $sources /dev/null 2>/dev/null)
 for file in $asserted; do
-    "$CC" -std=c11 -I. -D_POSIX_C_SOURCE=200809L -fsyntax-only -Wpadded -x c "$file" 2>&1 |
+    "$CC" -std=c23 -I. -D_POSIX_C_SOURCE=200809L -fsyntax-only -Wpadded -x c "$file" 2>&1 |
         sed -n 's/^\([^: ]*\):\([0-9]*\):[0-9]*: warning: .*padd.*/\1 \2/p'
 done | LC_ALL=C sort -u | while read -r file line; do
     [ -f "$file" ] || continue
     name=$(sed -n "1,${line}s/^struct \([a-z_0-9]*\) {.*/\1/p" "$file" | tail -n 1)
-    [ -n "$name" ] && grep -q "_Static_assert(sizeof(struct $name) " "$file" &&
+    [ -n "$name" ] && grep -q "static_assert(sizeof(struct $name) " "$file" &&
         echo "$file:$line: struct $name has padding"
 done >>"$bad"
 
@@ -310,7 +310,7 @@ if [ -f model/plan/instr.h ]; then
     members=$(sed -n 's/^__attribute__[^ ]* *[^ ]* \([^;]*\);.*/\1/p' "$marked" | tr -s ', ' '\n\n' | paste -sd '|' -)
     suspects=$(echo "$sources" | grep -vxFf .ci/sources.txt | grep -Ev '^sim/|^model/plan/instr\.h$' |
         xargs grep -E "(\.|->)($members)([^a-z_0-9]|\$)" /dev/null | cut -d : -f 1 | uniq)
-    [ -z "$suspects" ] || LC_ALL=C "$CC" -std=c11 -I. -D_POSIX_C_SOURCE=200809L -fsyntax-only -include "$marked" -x c $suspects 2>&1 |
+    [ -z "$suspects" ] || LC_ALL=C "$CC" -std=c23 -I. -D_POSIX_C_SOURCE=200809L -fsyntax-only -include "$marked" -x c $suspects 2>&1 |
         sed -En "s/^(\.\/)?([a-z][^: ]*):([0-9]+):[0-9]+: warning: '($members)' is deprecated.*/\2 \3 \4/p" | sort -u |
         while read -r file line member; do
             grep -qxF "$file" .ci/sources.txt || sed -n "${line}p" "$file" | grep -q "[.>]$member = " ||
@@ -329,11 +329,12 @@ find .make sim model scenarios fuzz reports -name '*.sh' -o -name '*.awk' |
 
 # Versions of clang-format differ; this is the one that the committed layout was made by.
 if [ -f .clang-format ] && [ -n "$sources" ]; then
-    case $(clang-format --version 2>/dev/null) in
+    format=$(command -v clang-format-14 || echo clang-format)
+    case $("$format" --version 2>/dev/null) in
     *"version 14."*)
         # All at once, in a tenth of the time; one by one only to say which.
-        clang-format --dry-run -Werror $sources >/dev/null 2>&1 || for file in $sources; do
-            clang-format --dry-run -Werror "$file" >/dev/null 2>&1 || echo "$file: make format" >>"$bad"
+        "$format" --dry-run -Werror $sources >/dev/null 2>&1 || for file in $sources; do
+            "$format" --dry-run -Werror "$file" >/dev/null 2>&1 || echo "$file: make format" >>"$bad"
         done
         ;;
     *) echo "skipped: formatting: no clang-format 14" ;;

@@ -69,7 +69,7 @@ good model/a.c '#include "model/plan/instr.h"\nvoid f(struct instr *k) { k->open
 good model/a.c 'struct door {\n    int open;\n};\nint g(struct door *k) { return k->open; }'
 good fuzz/a.c 'int is_worse = kind > CELL_SAFE;'
 good fencepost.c '#include "reports/a.h"'
-good sim/world.h 'struct tight {\n    int a;\n};\n_Static_assert(sizeof(struct tight) == 4, "no padding");'
+good sim/world.h 'struct tight {\n    int a;\n};\nstatic_assert(sizeof(struct tight) == 4, "no padding");'
 tidy
 if [ $status -eq 0 ]; then passed=$((passed + 1)); else failed=$((failed + 1)); echo "the good tree fails:"; echo "$out"; fi
 
@@ -110,7 +110,7 @@ bad sim/a.c 'blanks' 'int x;  '
 bad reports/a.c 'prints an address' 'const char *s = "%p";'
 bad sim/world.h 'does not assert' 'struct loose {\n    int a;\n};'
 bad sim/world.h 'has padding' \
-    'struct wide {\n    int a;\n    long long b;\n};\n_Static_assert(sizeof(struct wide) == 16, "no padding");'
+    'struct wide {\n    int a;\n    long long b;\n};\nstatic_assert(sizeof(struct wide) == 16, "no padding");'
 
 bad sim/a.sh 'basic regular' 'grep -q "a\\|b" x'
 bad sim/a.sh 'in sed' 'x=$(sed "s/a/&\\nb/" x)'

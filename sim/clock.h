@@ -30,7 +30,7 @@ struct machine {
     uint32_t suspended;  /* suspensions that have not ended; monotonic stands still */
     uint32_t has_jumped; /* its wall clock, even if it has jumped back since. No run depends on it */
 };
-_Static_assert(sizeof(struct machine) == 80, "struct machine has no padding");
+static_assert(sizeof(struct machine) == 80, "struct machine has no padding");
 
 void machine_reset(struct machine *m, uint64_t name_hash, ns wall_offset, int64_t ppb);
 /* What a clock reads. The second is for machines whose clocks do not all run as true time does. */

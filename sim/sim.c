@@ -389,7 +389,7 @@ void sim_model_use_middle(struct sim *s, uint32_t at, uint32_t bytes)
     s->world->model_middle = bytes;
 }
 
-_Static_assert(offsetof(struct sim, head) == 0, "sim_head() reads the first member");
+static_assert(offsetof(struct sim, head) == 0, "sim_head() reads the first member");
 
 uint16_t thread_machine(const struct sim *s, uint16_t thread) { return s->thread_machines[thread]; }
 

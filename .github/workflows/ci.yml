@@ -18,14 +18,19 @@ jobs:
     container: debian:12
     timeout-minutes: 45
     steps:
-      - name: Install git and a compiler
-        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git gcc libc6-dev make
+      - name: Install git and the build tools
+        run: apt-get update && apt-get install -y --no-install-recommends binutils ca-certificates git libc6-dev make
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       # The checkout belongs to the runner's user, and the container runs as root.
       - name: Let git read the checkout
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+      - name: Install GCC 16 and Node.js 26
+        run: sh .ci/toolchain.sh /opt/toolchain >>"$GITHUB_PATH"
       - name: Build and check everything
         run: .ci/run
         timeout-minutes: 40
@@ -93,8 +98,8 @@ jobs:
     container: debian:12
     timeout-minutes: 75
     steps:
-      - name: Install git and a compiler
-        run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git gcc libc6-dev make
+      - name: Install git and the build tools
+        run: apt-get update && apt-get install -y --no-install-recommends binutils ca-certificates git libc6-dev make
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
@@ -102,11 +107,11 @@ jobs:
           fetch-depth: ${{ matrix.part == 'speed' && '0' || '1' }}
       - name: Let git read the checkout
         run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - name: Install micromamba, which installs actionlint, zig and the newest compilers
-        if: matrix.part == 'long-lint' || matrix.part == 'other-builds'
-        uses: mamba-org/setup-micromamba@v3
+      - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+      - name: Install GCC 16 and Node.js 26
+        run: sh .ci/toolchain.sh /opt/toolchain >>"$GITHUB_PATH"
       - name: Run this part at full depth
         run: .ci/run nightly ${{ matrix.part }}
         timeout-minutes: 70

@@ -44,7 +44,7 @@ enum outcome {
 struct outcomes {
     uint32_t of_line[LINES_MAX]; /* a bit for each */
 };
-_Static_assert(OUTCOMES < 32, "struct outcomes has a bit for each");
+static_assert(OUTCOMES < 32, "struct outcomes has a bit for each");
 
 static inline bool outcomes_have(const struct outcomes *all, uint32_t line, enum outcome outcome)
 {

@@ -7,7 +7,6 @@
  *
  * The library of scenarios is the other part of the corpus: it is there already, and only needs to be copied.
  */
-#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -133,7 +133,7 @@ static struct feed *feed;
 static FILE *executed;
 static bool goes_on, blind;
 
-static _Noreturn void give_up(const char *what, const char *more)
+[[noreturn]] static void give_up(const char *what, const char *more)
 {
     fprintf(stderr, "schedule: %s%s%s\n", what, more[0] == '\0' ? "" : ": ", more);
     exit(3);

@@ -66,7 +66,7 @@ static void run_here(struct trials *all, const struct trial *t)
         keep(all, &r);
 }
 
-_Noreturn static void be_worker(const struct trials *all, const struct trial *t, const struct worker *w)
+[[noreturn]] static void be_worker(const struct trials *all, const struct trial *t, const struct worker *w)
 {
     struct trial_result r;
     bool good = trial_run(&all->of, t, &r) && !interrupted() && worker_tell(w, &r, sizeof r) &&

@@ -13,7 +13,7 @@
 #define SHARD_WORD "fencepost-shard"
 #define STATES_LINES 32
 #define STATES_DIGITS (ABSTRACT_SLOTS / 4 / STATES_LINES)
-_Static_assert(STATES_DIGITS == 64, "as shard.h says");
+static_assert(STATES_DIGITS == 64, "as shard.h says");
 
 /* --- writing ---------------------------------------------------------------------------------------------------- */
 

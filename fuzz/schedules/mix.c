@@ -16,7 +16,7 @@
 #define ALL_KINDS_ONE_IN 8 /* the other mixes have only the kinds with KIND_COMMON */
 
 enum { FIRST_MESSAGE_TYPE = POINT_TYPES / 2, RANGE_TYPE = POINT_TYPES - 1 };
-_Static_assert(2 * VERBS <= FIRST_MESSAGE_TYPE, "each verb has a type before it, and one after it");
+static_assert(2 * VERBS <= FIRST_MESSAGE_TYPE, "each verb has a type before it, and one after it");
 
 /* --- points ------------------------------------------------------------------------------------------- */
 
@@ -123,12 +123,8 @@ bool mixer_open(struct mixer *x, struct player *p)
 
 kind_set mixer_useful(const struct mixer *x, kind_set kinds)
 {
-    /* Without `volatile`, gcc 12.2 at -O2 computes the `and` from a register that it never loaded. */
-    volatile kind_set useful = kinds & x->kinds;
-
-    if (useful == 0)
-        return x->kinds;
-    return useful;
+    const kind_set useful = kinds & x->kinds;
+    return useful == 0 ? x->kinds : useful;
 }
 
 /* --- one mix ------------------------------------------------------------------------------------------------ */

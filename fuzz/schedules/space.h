@@ -67,7 +67,7 @@ enum settling {
 #define SEEN_NO_REFERENCE (UINT64_C(1) << 59) /* see lacks_reference in struct result_verdict */
 #define SEEN_BY_ORDER (UINT64_C(1) << 58)     /* a finding was passed over: see `passes_over_order` */
 #define SEEN_TOO_COSTLY (UINT64_C(1) << 57)   /* see has_saved_effort in struct result_scope */
-_Static_assert(RULES <= 57, "these bits are no rule's");
+static_assert(RULES <= 57, "these bits are no rule's");
 
 /* What a search has left out of loops that go on for ever: see fuzz/exhaust/first_rounds.h. */
 struct skipped_rounds {

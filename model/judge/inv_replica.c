@@ -82,7 +82,7 @@ static void remember_lacking(struct judge *j, const struct record *r, uint32_t n
     judge_job(j, job)->phase = INV_ABSENT;
 }
 
-_Static_assert((int)LEADS_PARENT == (int)REWINDS_PARENT, "remember_head() reads both");
+static_assert((int)LEADS_PARENT == (int)REWINDS_PARENT, "remember_head() reads both");
 
 const struct rule memory_of_replicas = {
     .needs = HAS_REPLICAS,

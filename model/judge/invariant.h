@@ -22,7 +22,7 @@ struct who {
     name_id name;
     uint16_t start;
 };
-_Static_assert(sizeof(struct who) == 4, "struct who has no padding");
+static_assert(sizeof(struct who) == 4, "struct who has no padding");
 
 struct invariant_state {
     rule_set broken;          /* reported already */
@@ -45,8 +45,8 @@ struct invariant_state {
     struct assumed_lock left_out;  /* with this, no-stale-write would have broken. Only reports read these two */
     struct violation violations[RULES];
 };
-_Static_assert(sizeof(struct invariant_state) == 112 + INVARIANTS * sizeof(rule_set) + RULES * sizeof(struct violation),
-               "struct invariant_state has no padding");
+static_assert(sizeof(struct invariant_state) == 112 + INVARIANTS * sizeof(rule_set) + RULES * sizeof(struct violation),
+              "struct invariant_state has no padding");
 
 #define PAST_GRANTS 4 /* winners and votes remembered for comparisons by epoch */
 
@@ -73,7 +73,7 @@ struct inv_lock {
     uint8_t next_past; /* the past_ row to overwrite next */
     uint8_t unsaid;    /* the run ended before `progress` could be judged */
 };
-_Static_assert(sizeof(struct inv_lock) == 168, "struct inv_lock has no padding");
+static_assert(sizeof(struct inv_lock) == 168, "struct inv_lock has no padding");
 /* A job is released when its attempt failed or was put back. */
 enum inv_end { INV_RUNNING, INV_LAPSED, INV_RELEASED, INV_FINISHED };
 
@@ -86,13 +86,13 @@ struct inv_grant {
     uint32_t record;
     uint32_t spare;
 };
-_Static_assert(sizeof(struct inv_grant) == 24, "struct inv_grant has no padding");
+static_assert(sizeof(struct inv_grant) == 24, "struct inv_grant has no padding");
 
 struct inv_holders {
     uint32_t n;           /* of its grants, oldest first */
     uint32_t next_shared; /* 1 from a `shares` to its grant */
 };
-_Static_assert(sizeof(struct inv_holders) == 8, "struct inv_holders has no padding");
+static_assert(sizeof(struct inv_holders) == 8, "struct inv_holders has no padding");
 
 /* What a job, or a row of a table `as queue`, has come to. */
 struct inv_job {
@@ -114,7 +114,7 @@ struct inv_job {
     uint8_t spare[5];
 };
 enum inv_deed { DEED_EFFECT = 1, DEED_WRITE = 2 };
-_Static_assert(sizeof(struct inv_job) == 48, "struct inv_job has no padding");
+static_assert(sizeof(struct inv_job) == 48, "struct inv_job has no padding");
 enum inv_phase { INV_PLANNED /* as the plan says it is at the start */, INV_ABSENT, INV_OPEN, INV_FINAL };
 
 /* What a thread asks for, without an answer so far. */
@@ -124,7 +124,7 @@ struct inv_asker {
     uint16_t what;    /* see judge_asked(); 0: it asks for nothing */
     uint16_t in_line; /* the service has said so, and not called it since */
 };
-_Static_assert(sizeof(struct inv_asker) == 16, "struct inv_asker has no padding");
+static_assert(sizeof(struct inv_asker) == 16, "struct inv_asker has no padding");
 
 struct inv_voter {
     ns voted_at;   /* true time of its latest vote or extension */
@@ -139,7 +139,7 @@ struct inv_voter {
     ns called_at;   /* any service: true time at which it called the first in its line last; 0: never */
     ns longest;     /* a table: the longest lease that was given or asked for */
 };
-_Static_assert(sizeof(struct inv_voter) == 112, "struct inv_voter has no padding");
+static_assert(sizeof(struct inv_voter) == 112, "struct inv_voter has no padding");
 
 struct inv_register { /* or a cell of a table */
     uint32_t version; /* the latest commit's */
@@ -154,7 +154,7 @@ struct inv_register { /* or a cell of a table */
     name_id acked_by; /* the node that heard of acked_version */
     uint16_t spare;
 };
-_Static_assert(sizeof(struct inv_register) == 40, "struct inv_register has no padding");
+static_assert(sizeof(struct inv_register) == 40, "struct inv_register has no padding");
 
 /* For one place with data and one resource: the write of the latest grant. See grant_order.c. */
 struct inv_writer {
@@ -165,7 +165,7 @@ struct inv_writer {
     uint32_t with_token : 1;      /* see WRITE_WITH_ITS_TOKEN */
     uint32_t assumed_line, spare; /* as in struct assumed_lock */
 };
-_Static_assert(sizeof(struct inv_writer) == 24, "struct inv_writer has no padding");
+static_assert(sizeof(struct inv_writer) == 24, "struct inv_writer has no padding");
 
 /* For one place with data and one thread. A thread that takes no lock may turn out not to write for its node. */
 struct inv_thread_writes {
@@ -176,7 +176,7 @@ struct inv_thread_writes {
     uint32_t unguarded, spare;   /* 1: it has written there without a grant */
     struct assumed_lock assumed; /* by `pending` */
 };
-_Static_assert(sizeof(struct inv_thread_writes) == 56, "struct inv_thread_writes has no padding");
+static_assert(sizeof(struct inv_thread_writes) == 56, "struct inv_thread_writes has no padding");
 
 struct inv_replica {
     struct log_point head;
@@ -188,7 +188,7 @@ struct inv_replica {
     uint8_t moved;   /* 0: its head is LOG_START */
     uint8_t current; /* of a server's first replica: which of them is the current primary, from 0 */
 };
-_Static_assert(sizeof(struct inv_replica) == 24, "struct inv_replica has no padding");
+static_assert(sizeof(struct inv_replica) == 24, "struct inv_replica has no padding");
 
 /* Pointers into the world, beside the models' own. */
 struct invariant_memory {
@@ -229,7 +229,7 @@ struct judge_name {
     uint16_t client; /* of the thread with this name */
     name_id process; /* of the thread with this name */
 };
-_Static_assert(sizeof(struct judge_name) == 22, "struct judge_name has no padding");
+static_assert(sizeof(struct judge_name) == 22, "struct judge_name has no padding");
 
 struct judge;
 typedef void (*hear_fn)(struct judge *j, const struct record *r, uint32_t number);

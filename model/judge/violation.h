@@ -15,7 +15,7 @@ struct violation {
     name_id node;       /* whoever sent the message; for a grant whoever got it */
     name_id resource;   /* store, lock ... */
 };
-_Static_assert(sizeof(struct violation) == 24, "struct violation has no padding");
+static_assert(sizeof(struct violation) == 24, "struct violation has no padding");
 
 /* A rule that query_end() could not decide, with the reason. It is reported, but fails nothing. */
 struct undecided {
@@ -23,7 +23,7 @@ struct undecided {
     name_id resource;   /* the job, row ... that it is about, as the trace names it */
     uint16_t why;       /* enum undecided_why */
 };
-_Static_assert(sizeof(struct undecided) == 8, "struct undecided has no padding");
+static_assert(sizeof(struct undecided) == 8, "struct undecided has no padding");
 enum undecided_why {
     WHY_NOBODY_ASKED, /* no-lost-job: no worker asked late enough */
     WHY_HORIZON,      /* no-lost-job, progress: the run ended before it could be said */

@@ -13,7 +13,7 @@
 #include <string.h>
 
 enum { SECTOR = 512, SECTORS = NATIVE_DISK_BYTES / SECTOR };
-_Static_assert((int)SECTORS <= (int)FIRST_NAMED_POINT, "a sector's number is that of its failure point");
+static_assert((int)SECTORS <= (int)FIRST_NAMED_POINT, "a sector's number is that of its failure point");
 
 enum fate { CLEAN, KEPT, LOST };
 

@@ -36,7 +36,7 @@ static uint64_t hash_file(const char *path)
     FILE *f = fopen(path, "rb");
     if (f == NULL)
         return hash_mix((uint64_t)getpid());
-    for (size_t n; (n = fread(block, 1, sizeof block, f)) > 0;)
+    for (size_t n; !feof(f) && !ferror(f) && (n = fread(block, 1, sizeof block, f)) > 0;)
         hash = hash_step(hash, hash_bytes(block, n));
     (void)fclose(f);
     return hash;

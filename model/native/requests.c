@@ -9,8 +9,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-_Static_assert(sizeof(struct fencepost_request) == 160, "users store requests, so their size never changes");
-_Static_assert(FENCEPOST_RELEASE == SERVED_RELEASE + 1, "both have the same order");
+static_assert(sizeof(struct fencepost_request) == 160, "users store requests, so their size never changes");
+static_assert(FENCEPOST_RELEASE == SERVED_RELEASE + 1, "both have the same order");
 
 /* The C interface has only int64_t values. So a name, text or duration is encoded as INT64_MIN + (tag << 56 | value).
  * unpacked() decodes such a number only if a client has written that value. */

@@ -115,7 +115,7 @@ static void on_signal(int number)
 
 /* --- the original process ---------------------------------------------------------------------------- */
 
-static _Noreturn void wait_for_end(int from_watcher)
+[[noreturn]] static void wait_for_end(int from_watcher)
 {
     struct last_words words;
     ssize_t got;

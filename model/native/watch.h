@@ -11,7 +11,6 @@
 #ifndef FENCEPOST_MODEL_WATCH_H
 #define FENCEPOST_MODEL_WATCH_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 

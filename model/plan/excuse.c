@@ -4,8 +4,7 @@
  */
 #include "model/plan/excuse.h"
 
-#define X(id, name, covers, words, when) \
-    _Static_assert(((covers)&DEFECT_LASTING) == 0, "nothing excuses such a defect");
+#define X(id, name, covers, words, when) static_assert(((covers)&DEFECT_LASTING) == 0, "nothing excuses such a defect");
 EXCUSE_TABLE(X)
 #undef X
 

@@ -81,7 +81,7 @@ extern const struct excuse_row excuse_table[EXCUSES];
 
 typedef uint16_t excuse_set;
 #define EXCUSE_BIT(e) ((excuse_set)(1U << (e)))
-_Static_assert(EXCUSES <= 8 * sizeof(excuse_set), "a set has a bit for each excuse");
+static_assert(EXCUSES <= 8 * sizeof(excuse_set), "a set has a bit for each excuse");
 
 /* The excuses that runs have needed, by what they were for. In a file with more subjects or lines, some share a slot,
  * and the answer names an excuse for both. It has no pointers, so that a process can send it to another. */

@@ -20,6 +20,8 @@
 #include "model/queries/visible.h"
 #include "model/world/draw.h"
 
+#include <stdckdint.h>
+
 uint16_t node_with_name(const struct model_plan *p, struct value name)
 {
     for (uint16_t i = 0; value_is_word(name) && i < (uint16_t)p->sim->n_processes; i++)
@@ -66,29 +68,24 @@ static bool compare(const struct sim *s, uint16_t code, struct value a, struct v
 
 static uint64_t magnitude(int64_t v) { return v < 0 ? 0 - (uint64_t)v : (uint64_t)v; }
 
-static bool overflows(enum expr_code code, int64_t a, int64_t b)
-{
-    switch (code) {
-    case EX_ADD: return b > 0 ? a > INT64_MAX - b : a < INT64_MIN - b;
-    case EX_SUB: return b < 0 ? a > INT64_MAX + b : a < INT64_MIN + b;
-    case EX_MUL: return b != 0 && magnitude(a) > magnitude((a < 0) == (b < 0) ? INT64_MAX : INT64_MIN) / magnitude(b);
-    default: ASSERT(code == EX_DIV || code == EX_REMAINDER); return a == INT64_MIN && b == -1;
-    }
-}
-
 int expr_calculate(enum expr_code code, int64_t a, int64_t b, int64_t *out)
 {
-    if (overflows(code, a, b))
-        return FAIL_OVERFLOW;
-    if ((code == EX_DIV || code == EX_REMAINDER) && b == 0)
-        return FAIL_DIVISION;
+    int64_t result;
+    bool overflows;
     switch (code) {
-    case EX_ADD: *out = a + b; break;
-    case EX_SUB: *out = a - b; break;
-    case EX_MUL: *out = a * b; break;
-    case EX_DIV: *out = a / b; break;
-    default: *out = a % b; break;
+    case EX_ADD: overflows = ckd_add(&result, a, b); break;
+    case EX_SUB: overflows = ckd_sub(&result, a, b); break;
+    case EX_MUL: overflows = ckd_mul(&result, a, b); break;
+    default:
+        ASSERT(code == EX_DIV || code == EX_REMAINDER);
+        if (b == 0)
+            return FAIL_DIVISION;
+        overflows = a == INT64_MIN && b == -1;
+        result = overflows ? 0 : code == EX_DIV ? a / b : a % b;
     }
+    if (overflows)
+        return FAIL_OVERFLOW;
+    *out = result;
     return 0;
 }
 

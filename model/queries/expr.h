@@ -35,7 +35,7 @@ struct expr_scope {
     uint8_t without_progress; /* 1: a column with `marks_progress` has the value that it had at the start */
     ns ahead;                 /* added to `now`, to see what will be true later */
 };
-_Static_assert(sizeof(struct expr_scope) == 16, "struct expr_scope has no padding");
+static_assert(sizeof(struct expr_scope) == 16, "struct expr_scope has no padding");
 bool expr_on_server(struct m *m, const struct expr_scope *scope, uint32_t first_op, struct value *out,
                     enum model_failure *failure);
 /* As expr_run() without a scope, and as expr_on_server() with one. */

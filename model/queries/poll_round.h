@@ -37,14 +37,14 @@ struct poll_round {
     uint8_t sees_times;  /* 1: it would notice that a time in a cell has moved ahead */
     int8_t slope;        /* of the expression that it evaluated last */
 };
-_Static_assert(sizeof(struct poll_round) == 32, "struct poll_round has no padding");
+static_assert(sizeof(struct poll_round) == 32, "struct poll_round has no padding");
 
 struct poll_variable {
     int64_t v; /* with `tag`, its value when the round began */
     uint32_t tag;
     int32_t slope;
 };
-_Static_assert(sizeof(struct poll_variable) == 16, "struct poll_variable has no padding");
+static_assert(sizeof(struct poll_variable) == 16, "struct poll_variable has no padding");
 
 static inline bool round_is_idle(const struct m *m, uint16_t client)
 {

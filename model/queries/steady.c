@@ -17,7 +17,7 @@
 #include "sim/interpolate.h"
 
 enum { LEASE_SPARE_PART = 10 };
-_Static_assert(STEADY_CODE_MAX <= SPENT_CODE_MAX, "struct reach has room for each step");
+static_assert(STEADY_CODE_MAX <= SPENT_CODE_MAX, "struct reach has room for each step");
 
 bool steady_is_possible(const struct model_plan *p)
 {

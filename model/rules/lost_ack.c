@@ -22,7 +22,7 @@ struct inv_ack {
     name_id node;
     uint16_t undecided; /* of branch 0: 1 + enum undecided_why, at the end */
 };
-_Static_assert(sizeof(struct inv_ack) == 12, "struct inv_ack has no padding");
+static_assert(sizeof(struct inv_ack) == 12, "struct inv_ack has no padding");
 
 size_t lost_ack_bytes(const struct roster *p) { return (size_t)p->n_replica_sets * p->terms * sizeof(struct inv_ack); }
 

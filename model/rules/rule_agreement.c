@@ -14,7 +14,7 @@ struct decided {
     name_id node;
     uint8_t index_tag, value_tag;
 };
-_Static_assert(sizeof(struct decided) == 24, "struct decided has no padding");
+static_assert(sizeof(struct decided) == 24, "struct decided has no padding");
 
 struct decisions {
     uint64_t n;

@@ -16,7 +16,7 @@ struct inv_effect {
     uint16_t tag; /* TAG_NONE: the row is free */
     uint32_t record;
 };
-_Static_assert(sizeof(struct inv_effect) == 16, "struct inv_effect has no padding");
+static_assert(sizeof(struct inv_effect) == 16, "struct inv_effect has no padding");
 
 static size_t bytes(const struct roster *p) { return p->effects * sizeof(struct inv_effect); }
 static struct inv_effect *effects(const struct judge *j) { return j->own[INV_EFFECT_ONCE]; }

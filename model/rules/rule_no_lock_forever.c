@@ -35,7 +35,7 @@ struct watch { /* one lock or row */
     uint32_t undecided;
     uint32_t refuses_for_data; /* 1: the next refusal only means that the work is done (SPEAKS_TOO_LATE) */
 };
-_Static_assert(sizeof(struct watch) == 24, "struct watch has no padding");
+static_assert(sizeof(struct watch) == 24, "struct watch has no padding");
 
 static size_t bytes(const struct roster *p) { return n_grantable(p) * sizeof(struct watch); }
 

@@ -18,7 +18,7 @@ struct inv_save { /* the latest save of a count into a register or cell */
     uint32_t version;  /* the version that the save creates; 0: there was no save */
     uint32_t contains; /* 1: it replaces an earlier save of the same count */
 };
-_Static_assert(sizeof(struct inv_save) == 16, "struct inv_save has no padding");
+static_assert(sizeof(struct inv_save) == 16, "struct inv_save has no padding");
 
 static uint32_t n_saves(const struct roster *p) { return p->n_shared > 0 ? p->n_registers + p->n_cells : 0; }
 static size_t bytes(const struct roster *p) { return n_saves(p) * sizeof(struct inv_save); }

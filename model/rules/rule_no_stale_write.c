@@ -18,7 +18,7 @@ struct inv_mark {   /* one store and issuer */
     uint32_t record;
     uint32_t spare;
 };
-_Static_assert(sizeof(struct inv_mark) == 16, "struct inv_mark has no padding");
+static_assert(sizeof(struct inv_mark) == 16, "struct inv_mark has no padding");
 
 static uint32_t n_marks(const struct roster *p) { return p->n_stores * n_issuers(p); }
 static struct inv_mark *marks(const struct judge *j) { return j->own[INV_NO_STALE_WRITE]; }

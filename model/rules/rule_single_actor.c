@@ -18,7 +18,7 @@ struct inv_act { /* one thread that acts */
     uint32_t record;
     uint32_t shared; /* see ledger_claim() */
 };
-_Static_assert(sizeof(struct inv_act) == 24, "struct inv_act has no padding");
+static_assert(sizeof(struct inv_act) == 24, "struct inv_act has no padding");
 
 static size_t bytes(const struct roster *p) { return sizeof(struct inv_act) * n_grantable(p) * p->n_clients; }
 static struct inv_act *acts(const struct judge *j) { return j->own[INV_SINGLE_ACTOR]; }

@@ -16,7 +16,7 @@ struct inv_work { /* one thread, under a permit of one semaphore */
     struct who process; /* start 0: it does not work */
     uint32_t record;
 };
-_Static_assert(sizeof(struct inv_work) == 16, "struct inv_work has no padding");
+static_assert(sizeof(struct inv_work) == 16, "struct inv_work has no padding");
 
 static void check(struct judge *j, const struct record *r, uint32_t number)
 {

@@ -15,7 +15,7 @@ struct inv_believer { /* one lock, one node */
     uint32_t record;
     uint32_t shared; /* 1: each of their grants was a shared one */
 };
-_Static_assert(sizeof(struct inv_believer) == 16, "struct inv_believer has no padding");
+static_assert(sizeof(struct inv_believer) == 16, "struct inv_believer has no padding");
 
 static size_t bytes(const struct roster *p) { return sizeof(struct inv_believer) * p->n_locks * p->n_clients; }
 static struct inv_believer *believers(const struct judge *j) { return j->own[INV_SINGLE_HOLDER]; }

@@ -30,7 +30,7 @@ struct connection {
     uint8_t phase; /* see connection.c */
     uint16_t why;  /* enum connection_end: what its timer means */
 };
-_Static_assert(sizeof(struct connection) == 24, "struct connection has no padding");
+static_assert(sizeof(struct connection) == 24, "struct connection has no padding");
 
 /* The server watches the sender of this call to one of its tables. If the connection dies, connection.c closes it and
  * calls the use's function in its table `lost`. Each use adds the most that it opens to plan->n_connections. */

@@ -27,7 +27,7 @@ struct session {
     uint16_t client, start;
     uint16_t fading; /* 1: no beats come, or its client has hung up; the run waits for its end */
 };
-_Static_assert(sizeof(struct session) == 24, "struct session has no padding");
+static_assert(sizeof(struct session) == 24, "struct session has no padding");
 
 /* What a thread knows of the session in one of its variables. */
 struct session_handle {
@@ -38,7 +38,7 @@ struct session_handle {
     uint16_t plan;
     uint16_t keeps;
 };
-_Static_assert(sizeof(struct session_handle) == 32, "struct session_handle has no padding");
+static_assert(sizeof(struct session_handle) == 32, "struct session_handle has no padding");
 
 static inline uint32_t n_sessions(const struct model_plan *p) { return p->n_servers * p->sessions_per_server; }
 

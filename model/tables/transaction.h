@@ -35,7 +35,7 @@ struct transaction {
     uint32_t changes;
     uint16_t log[CHANGES_MAX];
 };
-_Static_assert(sizeof(struct transaction) == 48 + 2 * CHANGES_MAX, "struct transaction has no padding");
+static_assert(sizeof(struct transaction) == 48 + 2 * CHANGES_MAX, "struct transaction has no padding");
 
 struct table;
 

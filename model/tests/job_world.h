@@ -70,7 +70,7 @@ struct doer {
     uint32_t start;
     int64_t token;
 };
-_Static_assert(sizeof(struct doer) == 16, "struct doer has no padding");
+static_assert(sizeof(struct doer) == 16, "struct doer has no padding");
 
 static inline uint32_t grants_of(struct world *w, ns at, int what, struct doer to)
 {

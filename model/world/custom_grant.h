@@ -23,7 +23,7 @@ struct section_run {   /* one for each client; all zero outside a section */
     uint8_t section; /* enum lock_section */
     uint8_t error;   /* 1 + what the caller fails with after `to release`; 0: nothing */
 };
-_Static_assert(sizeof(struct section_run) == 24, "struct section_run has no padding");
+static_assert(sizeof(struct section_run) == 24, "struct section_run has no padding");
 
 struct hold {  /* one for each client and lock */
     ns rhythm; /* the period of the renewals */
@@ -33,7 +33,7 @@ struct hold {  /* one for each client and lock */
     uint8_t resigns;  /* 1: its keeper runs `to release` in place of a renewal */
     uint64_t session; /* its number after `hold while`, else 0 */
 };
-_Static_assert(sizeof(struct hold) == 24, "struct hold has no padding");
+static_assert(sizeof(struct hold) == 24, "struct hold has no padding");
 
 static inline struct hold *hold_of(const struct m *m, uint16_t client, uint16_t lock)
 {

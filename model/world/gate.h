@@ -108,7 +108,7 @@ enum conjunct {
 #undef X
         CONJUNCTS
 };
-_Static_assert(CONJUNCTS <= 62, "a set of conjuncts is a field of a record");
+static_assert(CONJUNCTS <= 62, "a set of conjuncts is a field of a record");
 
 struct conjunct_word {
     uint32_t gate; /* enum gate */

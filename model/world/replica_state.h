@@ -30,7 +30,7 @@ struct replica_state {
     uint8_t applies, confirms; /* 1: a T_APPLY or a T_CONFIRM timer is pending */
     uint8_t spare[5];
 };
-_Static_assert(sizeof(struct replica_state) == 32, "struct replica_state has no padding");
+static_assert(sizeof(struct replica_state) == 32, "struct replica_state has no padding");
 
 /* What a source knows about one standby. */
 struct follower {
@@ -40,7 +40,7 @@ struct follower {
     uint16_t contact;     /* enum in_contact */
     uint16_t skipped;     /* 1: a message was not sent, because the window was full */
 };
-_Static_assert(sizeof(struct follower) == 24, "struct follower has no padding");
+static_assert(sizeof(struct follower) == 24, "struct follower has no padding");
 enum in_contact { CONTACT_NONE, CONTACT_FADES, CONTACT_NOW };
 
 struct set_state {
@@ -51,12 +51,12 @@ struct set_state {
     uint16_t named;   /* the replica to which the server's name resolves */
     uint32_t spare;
 };
-_Static_assert(sizeof(struct set_state) == 24, "struct set_state has no padding");
+static_assert(sizeof(struct set_state) == 24, "struct set_state has no padding");
 
 /* Where a process sends its requests to a server: 1 + the replica, or 0: it will look the name up.
  * ROUTE_CHOSEN: by `connect`. ROUTE_TOLD: by `connect ... for clients`. */
 enum route_bits { ROUTE_REPLICA = 63, ROUTE_CHOSEN = 64, ROUTE_TOLD = 128 };
-_Static_assert(ALL_REPLICAS_MAX <= ROUTE_REPLICA, "a route has room for a replica");
+static_assert(ALL_REPLICAS_MAX <= ROUTE_REPLICA, "a route has room for a replica");
 
 struct item;
 
@@ -146,7 +146,7 @@ struct item {
     uint8_t hidden;                    /* 1: it is confirmed, and waits only to be seen, by `reads late` */
     uint8_t copying[REPLICAS_MAX + 2]; /* the number of pending T_COPY timers, by replica of the server */
 };
-_Static_assert(sizeof(struct item) == 80, "struct item has no padding");
+static_assert(sizeof(struct item) == 80, "struct item has no padding");
 
 /* Items follow it, oldest first. */
 struct log {

@@ -159,7 +159,7 @@ static uint32_t count_rows(row_set rows)
 }
 
 enum { ORDINARY_BRANCH = 30 };
-_Static_assert(ROW_OWN_FAULTS - ROW_WORKER_PAUSES < ORDINARY_BRANCH, "no kind of fault has this number");
+static_assert(ROW_OWN_FAULTS - ROW_WORKER_PAUSES < ORDINARY_BRANCH, "no kind of fault has this number");
 
 /* Each kind of fault is a branch of the line. It is taken if the design survives that fault there. If it survives
  * none, a last branch stands for the line's ordinary run, because lcov 2 refuses a line that ran and took no branch. */

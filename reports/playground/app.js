@@ -6,7 +6,7 @@
  */
 
 /**
- * @typedef {object} Origin  Where a text came from. All edits of that text share this object.
+ * @typedef {object} TextOrigin  Where a text came from. All edits of that text share this object.
  * @property {string} text  the text as it was opened
  * @property {string} [draft]  its key in the browser's storage, once it has been changed
  * @property {string} [kept]  what this tab last read or wrote under that key
@@ -16,7 +16,7 @@
  * @property {boolean} [revealed]  the reader has asked for the solution of its lesson
  * @property {boolean} [first]  it is the scenario of the first screen
  */
-/** @typedef {{text: string, caseName: string, origin: Origin, label: string}} UndoStep */
+/** @typedef {{text: string, caseName: string, origin: TextOrigin, label: string}} UndoStep */
 
 const UNDO_STEPS_MAX = 500;
 const NOTICED_RUN_MS = 300; /* until then the last errors stay, so that they do not flicker during typing */
@@ -30,7 +30,7 @@ function byId(id) {
 const app = {
   text: "",
   caseName: "",
-  /** @type {Origin} */
+  /** @type {TextOrigin} */
   origin: { text: "" },
   /** @type {Played | null} The latest result that has a picture. */
   result: null,
@@ -82,7 +82,7 @@ const app = {
     app.restore({ ...app.snapshot(label), text });
   },
 
-  /** Opens another text. Undo leads back. @param {Origin} origin @param {string} [caseName] */
+  /** Opens another text. Undo leads back. @param {TextOrigin} origin @param {string} [caseName] */
   open(origin, caseName = "") {
     if (app.text) app.remember("open");
     app.restore({ text: origin.text, caseName, origin, label: "open" });

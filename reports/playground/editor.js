@@ -19,7 +19,7 @@ const editor = {
   problems: [],
   /** @type {Set<string>} The lines that the last click added or changed. */
   added: new Set(),
-  /** @type {Origin | null} */
+  /** @type {TextOrigin | null} */
   origin: null,
   typedAt: 0,
 

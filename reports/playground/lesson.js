@@ -19,7 +19,7 @@ function withoutSolution(text) {
 }
 
 const lesson = {
-  /** @type {Origin | null} The text that the panel was built for. */
+  /** @type {TextOrigin | null} The text that the panel was built for. */
   origin: null,
 
   /** @returns {boolean} */

@@ -11,7 +11,7 @@ const WIDE_OVERVIEW_PX = 960, MEDIUM_OVERVIEW_PX = 580;
 
 const overview = {
   timer: 0,
-  /** @type {Origin | null} The text for which the view was chosen. */
+  /** @type {TextOrigin | null} The text for which the view was chosen. */
   origin: null,
   /** @type {"wide" | "medium" | "narrow"} */
   size: "narrow",
@@ -35,7 +35,7 @@ const overview = {
 
   /** The button that was pressed goes with its view, so the other one takes the focus. @returns {void} */
   toggle() {
-    const shown = byId("overview").hidden;
+    const shown = Boolean(byId("overview").hidden);
     overview.show(shown);
     if (!shown) picture.update();
     byId(shown ? "show-steps" : "show-overview").focus();

@@ -49,6 +49,23 @@ else
 fi
 builds "several goals are made one after the other" alone "$work/built/fencepost" "$work/built/tests"
 
+# with_compiler NAME STATUS MACRO...: begins a build with a compiler that defines these macros.
+with_compiler() {
+    name=$1 wanted=$2
+    shift 2
+    { echo '#!/bin/sh' && printf 'echo "#define %s"\n' "$@"; } >versioned
+    chmod +x versioned
+    env -i PATH="$PATH" "$make" -C "$tree" -s BUILD="$work/versions" CC="$work/versioned" "$work/versions/flags" >out 2>err
+    got=$?
+    if [ $got -eq "$wanted" ]; then good; else bad "status $got"; fi
+}
+with_compiler "GCC 16 builds" 0 '__STDC_VERSION__ 202311L' '__GNUC__ 16'
+with_compiler "so does a clang that knows C23" 0 '__STDC_VERSION__ 202311L' '__GNUC__ 4' '__clang__ 1'
+with_compiler "an older GCC is refused at once" 2 '__STDC_VERSION__ 202311L' '__GNUC__ 15'
+complains 'It needs GCC 16'
+with_compiler "so is a clang without C23" 2 '__STDC_VERSION__ 201710L' '__GNUC__ 4' '__clang__ 1'
+complains 'CC=clang-22'
+
 # optimises FILE LEVEL [VARIABLE=VALUE]: the last -O on the file's command line is this one.
 optimises() {
     name="$1.c gets $2 ${3:-by default}"

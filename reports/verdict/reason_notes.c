@@ -27,7 +27,7 @@
 #define NAMES_MAX 4
 #define OVERLAPS_TOLD 3
 #define EFFECTS_TOLD 3
-_Static_assert(OVERLAPS_TOLD + EFFECTS_TOLD + 5 <= NOTES_MAX, "every note has room");
+static_assert(OVERLAPS_TOLD + EFFECTS_TOLD + 5 <= NOTES_MAX, "every note has room");
 
 /* A thread's work under one grant: from the beginning of its first step to the end of its last. */
 struct work {

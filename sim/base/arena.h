@@ -9,7 +9,6 @@
 #ifndef FENCEPOST_LANGUAGE_ARENA_H
 #define FENCEPOST_LANGUAGE_ARENA_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -37,7 +36,7 @@ size_t append_text(char *out, size_t size, size_t n, const char *text);
          ? (void)((list)->row = list_grow((arena), (list)->row, &(list)->cap, sizeof *(list)->row)) \
          : (void)0,                                                                                 \
      (list)->n < (list)->cap ? &(list)->row[(list)->n++] : &(list)->spare)
-/* Just behind the last row. An empty list may have no rows at all, and C11 does not let even 0 be added to NULL. */
+/* Just behind the last row. An empty list may have no rows at all, and C does not let even 0 be added to NULL. */
 #define LIST_END(list) ((list)->n > 0 ? (list)->row + (list)->n : (list)->row)
 
 /* Twice the room, the old rows copied; without memory the old list, and *cap as it was. */

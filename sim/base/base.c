@@ -16,7 +16,7 @@ void (*io_hook)(void);
 const char *program_name = "fencepost";
 uint64_t shortcuts_off;
 
-_Noreturn void assert_failed(const char *expression, const char *file, int line)
+[[noreturn]] void assert_failed(const char *expression, const char *file, int line)
 {
     before_io();
     if (assert_hook != NULL)

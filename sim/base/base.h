@@ -9,7 +9,6 @@
 #ifndef FENCEPOST_SIM_BASE_H
 #define FENCEPOST_SIM_BASE_H
 
-#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -58,7 +57,7 @@ struct names {
  * and does not return; without one the process aborts in silence. sim/ has no stdio. */
 typedef void (*assert_hook_fn)(const char *expression, const char *file, int line);
 extern assert_hook_fn assert_hook;
-_Noreturn void assert_failed(const char *expression, const char *file, int line);
+[[noreturn]] void assert_failed(const char *expression, const char *file, int line);
 
 /* With nodes in C, a process may go back to a checkpoint (model/native/guard.h). So call this before whatever must not
  * happen twice, and before any use of the standard streams. */

@@ -16,7 +16,7 @@ struct key {
     ns at;
     uint64_t order; /* class : 2 | sequence : 42 | slot : 20 */
 };
-_Static_assert(sizeof(struct key) == 16, "struct key has no padding");
+static_assert(sizeof(struct key) == 16, "struct key has no padding");
 
 #define SLOT_BITS 20
 #define SLOT_MAX ((UINT32_C(1) << SLOT_BITS) - 1)

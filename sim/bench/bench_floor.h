@@ -12,7 +12,7 @@ struct floor_key {
     uint64_t at;
     uint64_t seq;
 };
-_Static_assert(sizeof(struct floor_key) == 16, "a key has no padding");
+static_assert(sizeof(struct floor_key) == 16, "a key has no padding");
 
 struct floor {
     struct floor_key *heap; /* room for `pending` keys; the caller's */

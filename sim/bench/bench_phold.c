@@ -13,7 +13,7 @@ struct phold_state {
     uint64_t random;
     uint64_t hops;
 };
-_Static_assert(sizeof(struct phold_state) == 16, "the model's state has no padding");
+static_assert(sizeof(struct phold_state) == 16, "the model's state has no padding");
 
 /* The floor and the peers draw the same numbers, also inline. */
 static uint64_t draw(struct phold_state *state) { return split_mix(state->random += UINT64_C(0x9E3779B97F4A7C15)); }

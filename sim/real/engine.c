@@ -33,7 +33,7 @@ static uint32_t n_file_events, n_file_bytes;
 
 /* --- the end, and the limits --------------------------------------------------------------------------------- */
 
-static _Noreturn void kill_all_and_exit(void)
+[[noreturn]] static void kill_all_and_exit(void)
 {
     int status;
     if (engine.early_thread > 0)

@@ -225,7 +225,7 @@ static inline void node_changed(struct node *n)
 /* --- engine.c ------------------------------------------------------------------------------------------------ */
 
 /* Ends the run and all its processes. The text follows the node's name, if there is a node. */
-_Noreturn void engine_stop(enum real_trouble trouble, const struct node *n, const char *format, ...)
+[[noreturn]] void engine_stop(enum real_trouble trouble, const struct node *n, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 void engine_need(bool good, const char *what); /* if not good, ends the run with "cannot WHAT" and errno */
 void *engine_alloc(size_t size);

@@ -74,7 +74,7 @@ static bool leave_engine(const struct node *n, const char *folder)
     return true;
 }
 
-static _Noreturn void become_node(const struct node *n, pid_t parent)
+[[noreturn]] static void become_node(const struct node *n, pid_t parent)
 {
     const struct workspace *w = engine.workspace;
     static char own[OWN_VARIABLES][PATH_MAX + 8];

@@ -109,7 +109,7 @@ static void choose_user(struct workspace *w, const char *name, struct real_probl
 
 /* The cleaner has a session and a name of its own, so that neither Ctrl-C nor `pkill fencepost` ends it. Programs
  * that are being killed may still make a file, so the cleaner tries more than once. */
-static _Noreturn void clean_up_later(const char *root, int folder, int lifeline)
+[[noreturn]] static void clean_up_later(const char *root, int folder, int lifeline)
 {
     char byte;
     (void)setsid();

@@ -104,7 +104,7 @@ int folder_open(int at, const char *name);
 int folder_make(int at, const char *name); /* and opens it */
 
 /* engine.c: the engine process. */
-_Noreturn void engine_main(const struct workspace *w, uint32_t slot, const struct real_plan *plan);
+[[noreturn]] void engine_main(const struct workspace *w, uint32_t slot, const struct real_plan *plan);
 
 #endif
 #endif

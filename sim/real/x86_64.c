@@ -25,7 +25,7 @@ enum { SYSCALL_BYTES = 2 };
 static struct user_regs_struct saved(const struct thread *t)
 {
     struct user_regs_struct r;
-    _Static_assert(sizeof r <= sizeof t->registers, "the registers fit");
+    static_assert(sizeof r <= sizeof t->registers, "the registers fit");
     memcpy(&r, &t->registers, sizeof r);
     return r;
 }
@@ -168,7 +168,7 @@ bool processor_emulate_counter(struct thread *t, uint64_t value)
  * When no readings are left, or for an unusual clock, it makes the real call. From %rcx, the offsets 0, 8, 16 and 24
  * are `wall`, `monotonic`, `lead` and `readings`. The mask 0xf3 has the wall clocks 0 and 5, and the monotonic
  * clocks 1, 4, 6 and 7. */
-_Static_assert(SHARED_ADDRESS + offsetof(struct shared, wall) == 0x4ff000001000, "the code below has this address");
+static_assert(SHARED_ADDRESS + offsetof(struct shared, wall) == 0x4ff000001000, "the code below has this address");
 __asm__(".pushsection .rodata\n"
         "fencepost_clock_gettime:\n"
         "  cmp $7, %edi; ja 2f; mov $0xf3, %eax; bt %edi, %eax; jnc 2f\n"

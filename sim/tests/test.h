@@ -16,7 +16,6 @@
 #define FENCEPOST_SIM_TEST_H
 
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 

@@ -12,7 +12,6 @@
 #ifndef FENCEPOST_FUZZ_CHECK_ROW_FAULTS_H
 #define FENCEPOST_FUZZ_CHECK_ROW_FAULTS_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 enum row {
@@ -55,7 +54,7 @@ typedef uint64_t row_set; /* a bit for each enum row */
 #define ROW_BIT(row) ((row_set)1 << (row))
 #define ALL_ROWS (ROW_BIT(ROWS) - 1)
 #define SINGLE_ROWS (ROW_BIT(ROW_OWN_FAULTS) - 1) /* with at most one fault */
-_Static_assert(ROWS < 8 * sizeof(row_set), "a row_set has a bit for each row, and one more for ALL_ROWS");
+static_assert(ROWS < 8 * sizeof(row_set), "a row_set has a bit for each row, and one more for ALL_ROWS");
 
 static inline bool row_is_single(enum row row) { return row < ROW_OWN_FAULTS; }     /* it has at most one fault */
 static inline bool row_is_takeover(enum row row) { return row >= ROW_AFTER_CRASH; } /* or another measurement */

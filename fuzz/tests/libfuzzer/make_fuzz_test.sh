@@ -3,6 +3,7 @@
 #
 # make_fuzz_test.sh: `make fuzz SCENARIO=FILE` ends with a shrunk scenario, and shows a stack only for a crash.
 # Slow: it builds the target for libFuzzer.
+# shellcheck disable=SC2031 # steps.sh may change the PATH, but only the subshell that reads it needs that
 . sim/tests/outside.sh
 
 # fuzzes NAME STATUS VARIABLE=VALUE...: make would turn every status but 0 into 2, so this runs its script.
@@ -28,9 +29,9 @@ fuzzes "a wrong REDISCOVER is refused" 2 MAKE=true BUILD="$work/given" REDISCOVE
 complains "takes 'kinds' or 'all', not 'yes'"
 says_not libFuzzer
 
-# Apple's clang compiles for libFuzzer, but lacks its library.
+# Apple's clang knows C23 and compiles for libFuzzer, but lacks its library.
 mkdir apple
-printf '#!/bin/sh\necho "ld: library libclang_rt.fuzzer_osx.a not found" >&2\nexit 1\n' >apple/clang
+printf '#!/bin/sh\n[ "$2" != -E ] || exit 0\necho "ld: library libclang_rt.fuzzer_osx.a not found" >&2\nexit 1\n' >apple/clang
 chmod +x apple/clang
 without_libfuzzer() { fuzzes "$@" MAKE=true BUILD="$work/given" PATH="$work/apple:$PATH" CC=; }
 without_libfuzzer "without libFuzzer, a scenario fails" 3 CASE=raft
@@ -38,7 +39,7 @@ complains 'brew install llvm'
 complains "make && $work/given/fencepost fuzz fuzz/seeded/election.fence"
 says_not 'Nothing found'
 without_libfuzzer "and so does the language" 3 SCENARIO=
-complains 'has no libFuzzer'
+complains 'lacks C23 or libFuzzer'
 without_libfuzzer "a search that chooses a case names the others" 3 SCENARIO=scenarios/start/redis-lock.fence
 says 'about the case fenced. The others: today restarted.'
 

@@ -119,7 +119,7 @@ with_libfuzzer() {
 
 with_driver() { # compiler
     mkdir -p "$work/driver/engine"
-    expect "driver: it compiles" "$1" -std=c11 -D_POSIX_C_SOURCE=200809L -I. -O1 -c -o "$work/driver/engine/driver.o" \
+    expect "driver: it compiles" "$1" -std=c23 -D_POSIX_C_SOURCE=200809L -I. -O1 -c -o "$work/driver/engine/driver.o" \
         fuzz/libfuzzer/driver.c
     expect "driver: it becomes an archive" ar rcs "$work/driver/engine/driver.a" "$work/driver/engine/driver.o"
     expect "driver: build.sh" build driver "$1" "$1" -O0 "$work/driver/engine/driver.a"

@@ -35,7 +35,7 @@ struct disk {
     int64_t term, voted;
     struct machine machine;
 };
-_Static_assert(sizeof(struct disk) <= 512, "a power cut cannot tear one sector");
+static_assert(sizeof(struct disk) <= 512, "a power cut cannot tear one sector");
 
 struct message {
     int64_t term;

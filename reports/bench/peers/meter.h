@@ -6,7 +6,6 @@
 #define FENCEPOST_PEERS_METER_H
 
 #include <inttypes.h>
-#include <stdbool.h>
 #include <stdio.h>
 #include <time.h>
 

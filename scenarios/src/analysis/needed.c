@@ -120,7 +120,7 @@ bool needed_is_poll(struct poller *threads, const struct model_plan *p, const st
     switch (r->verb) {
     case V_GUARDS: return (t->acquiring && is_inner_line(p, r->line)) || keeps_asking(p, r->line);
     case V_REFUSES: note_refusal(threads, p, t, r); return false;
-    case V_LOCKS: t->locks = r->actor; /* fall through */
+    case V_LOCKS: t->locks = r->actor; [[fallthrough]];
     case V_APPLIES:
     case V_UNDOES: t->locking = r->verb == V_LOCKS; return false;
     case V_FAILED:

@@ -4,7 +4,7 @@
  */
 #include "scenarios/src/analysis/unsent.h"
 
-_Static_assert(PAUSES_FOR == 0 && SUSPENDS_FOR == 0, "both have their length in the first field");
+static_assert(PAUSES_FOR == 0 && SUSPENDS_FOR == 0, "both have their length in the first field");
 
 /* A crash leaves the message unsent, and a pause holds it back for as long as it lasts. */
 static bool keeps_back(const struct record *stop, const struct record *e)

@@ -15,7 +15,7 @@
 #define GATE_NAME_MAX 64u /* bytes */
 
 enum { GATES_MAX = GATES + OWN_GATES_MAX };
-_Static_assert(GATES_MAX < 32, "a set of gates is a uint32_t");
+static_assert(GATES_MAX < 32, "a set of gates is a uint32_t");
 
 /* Which gates are off, one bit each. `any` and `all` differ if a service lacks a gate that the case does not name. */
 struct gates_off {

@@ -7,6 +7,7 @@
  */
 #include "scenarios/src/real/real_part.h"
 
+#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -145,7 +146,7 @@ static struct amount operand(const struct real_term *term, const struct real_pla
             return amount_of(real_text(run, e));
         number += counts(term, plan, run, e);
     }
-    a.is_number = term->kind != TERM_TEXT && !__builtin_mul_overflow(number, ONE, &a.thousandths);
+    a.is_number = term->kind != TERM_TEXT && !ckd_mul(&a.thousandths, number, ONE);
     return a;
 }
 
@@ -155,11 +156,11 @@ static struct amount calculate(enum real_term_kind kind, struct amount a, struct
     if (!a.is_number || !b.is_number)
         return a.is_number ? b : a;
     if (kind == TERM_ADD)
-        result.is_number = !__builtin_add_overflow(a.thousandths, b.thousandths, &result.thousandths);
+        result.is_number = !ckd_add(&result.thousandths, a.thousandths, b.thousandths);
     else if (kind == TERM_SUBTRACT)
-        result.is_number = !__builtin_sub_overflow(a.thousandths, b.thousandths, &result.thousandths);
+        result.is_number = !ckd_sub(&result.thousandths, a.thousandths, b.thousandths);
     else
-        result.is_number = !__builtin_mul_overflow(a.thousandths, b.thousandths, &result.thousandths);
+        result.is_number = !ckd_mul(&result.thousandths, a.thousandths, b.thousandths);
     result.thousandths /= kind == TERM_MULTIPLY ? ONE : 1;
     return result;
 }

@@ -7,6 +7,7 @@
  */
 #include "scenarios/src/real/real_part.h"
 
+#include <stdckdint.h>
 #include <string.h>
 
 const char *real_token_of(const char *rest, uint64_t *token)
@@ -16,8 +17,7 @@ const char *real_token_of(const char *rest, uint64_t *token)
     if (end == rest || strchr(" ,;:.)]}'\"", *end) == NULL || ((*end == '.' || *end == ',') && is_digit(end[1])))
         return NULL;
     for (*token = 0; rest < end; rest++)
-        if (__builtin_mul_overflow(*token, 10U, token) ||
-            __builtin_add_overflow(*token, (uint64_t)(*rest - '0'), token))
+        if (ckd_mul(token, *token, 10U) || ckd_add(token, *token, (uint64_t)(*rest - '0')))
             return NULL;
     return end + strspn(end, " ,;:.)]}'\"");
 }

@@ -67,7 +67,7 @@ enum caveat_kind {
 typedef uint64_t caveat_set; /* of kinds. Files store their names, and never a set */
 #define CAVEAT_BIT(kind) ((caveat_set)1 << (kind))
 #define ALL_CAVEATS (~(caveat_set)0)
-_Static_assert(CAVEAT_KINDS <= 8 * sizeof(caveat_set), "a set has a bit for each kind");
+static_assert(CAVEAT_KINDS <= 8 * sizeof(caveat_set), "a set has a bit for each kind");
 
 #define TOO_MANY_ORDERS "the workers have too many orders to compare with"
 #define NO_REFERENCE_RUN "the workers break a rule even without faults, if they run one after another"

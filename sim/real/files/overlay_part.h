@@ -149,10 +149,10 @@ struct inode_name {
 };
 struct inode_name inode_name(const struct stat *st);
 /* Ends the run as undecided. */
-_Noreturn void refuse_change(const char *path, const char *why);
-_Noreturn void refuse_for_error(const char *path, int error);
+[[noreturn]] void refuse_change(const char *path, const char *why);
+[[noreturn]] void refuse_for_error(const char *path, int error);
 /* Ends the run so that it is played again, and copies this original when it is opened. */
-_Noreturn void restart_with_copy(const char *path, const struct stat *st);
+[[noreturn]] void restart_with_copy(const char *path, const struct stat *st);
 bool is_copied_at_open(const struct file *f);
 bool may_write_original(const struct file *f);
 /* These do nothing to a file that is not in LAYER_ORIGINAL. */

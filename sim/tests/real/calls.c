@@ -89,6 +89,7 @@ static void *take_turn(void *number)
 {
     CHECK(sleep((unsigned)*(int *)number - 1) == 0 && pthread_mutex_lock(&mutex) == 0);
     order = 10 * order + *(int *)number;
+    /* NOLINTNEXTLINE(clang-analyzer-unix.BlockInCriticalSection): the other threads are to wait for the mutex */
     CHECK(sleep(order == 1 ? 3 : 0) == 0 && pthread_mutex_unlock(&mutex) == 0);
     return NULL;
 }

@@ -15,7 +15,7 @@ if [ "$(uname -sm)" != 'Linux x86_64' ]; then
 fi
 
 # compile NAME: builds ./NAME from sim/tests/real/NAME.c.
-compile() { ${CC:-cc} -std=c11 -I"$tree" -pthread -o "$1" "$tree/sim/tests/real/$1.c" || exit 3; }
+compile() { ${CC:-cc} -std=c23 -I"$tree" -pthread -o "$1" "$tree/sim/tests/real/$1.c" || exit 3; }
 
 # one_node COMMAND [LINE...]: writes w.fence, whose only node must print "passed".
 one_node() {

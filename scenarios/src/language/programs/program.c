@@ -43,7 +43,7 @@ struct instr instr_none(enum op op)
 
 void emit_instr(struct compile *c, struct instr i)
 {
-    _Static_assert(FILE_LINES_MAX < FAIL_ORIGIN, "a failure holds both its line and its origin");
+    static_assert(FILE_LINES_MAX < FAIL_ORIGIN, "a failure holds both its line and its origin");
     i.line = c->line->number;
     i.origin = line_token(c->s, c->line, c->line->n)->origin;
     i.condition = c->body.condition == 0 ? 0 : c->code.n + 1 - c->body.condition;

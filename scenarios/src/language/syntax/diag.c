@@ -203,7 +203,7 @@ void diag_sort(struct diags *d)
 
 void diag_note_misread(struct diags *d, uint32_t case_index, uint32_t line)
 {
-    _Static_assert(sizeof d->misread / sizeof *d->misread == CASES_MAX, "each case has a place");
+    static_assert(sizeof d->misread / sizeof *d->misread == CASES_MAX, "each case has a place");
     if (d->misread[case_index] == 0 || line < d->misread[case_index])
         d->misread[case_index] = line;
 }

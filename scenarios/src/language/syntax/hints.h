@@ -5,7 +5,6 @@
 #ifndef FENCEPOST_LANGUAGE_HINTS_H
 #define FENCEPOST_LANGUAGE_HINTS_H
 
-#include <stdbool.h>
 #include <stddef.h>
 
 /* Whether the word is in a list of lower-case words separated by spaces. The word's own case does not matter. */

@@ -9,7 +9,7 @@
 #include "scenarios/src/language/syntax/server_words.h"
 #include "scenarios/src/language/syntax/tree.h"
 
-_Static_assert(NAME_BYTES_MAX <= GATE_NAME_MAX, "every name can be the name of a gate");
+static_assert(NAME_BYTES_MAX <= GATE_NAME_MAX, "every name can be the name of a gate");
 
 /* `gate:` begins the program of a node with that name. */
 static bool declares_gate(const struct scenario *s, const struct line *line)
