@@ -173,7 +173,7 @@ the_lines_of_C() {
         GCOV_PREFIX=$work/notes GCOV_PREFIX_STRIP=$depth "$cover/$counted" run "$file" >/dev/null
         [ $? -le 1 ] || return 1
         find "$work/notes/sim" "$work/notes/model" "$work/notes/scenarios" -name '*.gcda' ! -path '*/notes/sim/real/*' |
-            LC_ALL=C sort | tr '\n' '\0' | xargs -0 gcov -t -b -c >"$work/gcov" 2>"$work/gcov.log" ||
+            LC_ALL=C sort | tr '\n' '\0' | xargs -0 "$gcov" -t -b -c >"$work/gcov" 2>"$work/gcov.log" ||
             { echo 'gcov failed. It said:' && tail -n 5 "$work/gcov.log" && return 1; } >&2
         awk -v test="$(test_name "$file")" -f .make/gcov_info.awk "$work/gcov" || return 1
     done <"$work/files" >"$work/code.info"
@@ -203,7 +203,7 @@ the_other_pages() {
 }
 
 code=
-if have gcov && can gcc --coverage; then
+if find_gcov; then
     code=yes
 else
     echo "skipped: the lines of C, because there is no gcc that counts them." >&2

@@ -9,8 +9,7 @@ LINES_MIN=${LINES_MIN:-95}
 BRANCHES_MIN=${BRANCHES_MIN:-90}
 
 { have lcov && have genhtml; } || { echo "skipped: no lcov here (make deps FOR=coverage)"; exit 0; }
-# gcov reads only what a gcc of its own version wrote.
-{ have gcc && can gcc --coverage; } || { echo "skipped: no gcc that counts here"; exit 0; }
+find_gcov || { echo "skipped: no gcc that counts here"; exit 0; }
 
 dir=$BUILD/cover
 info=$BUILD/coverage.info
@@ -62,7 +61,7 @@ case $(lcov --version) in
 *) rc='--rc branch_coverage=1 --rc lcov_excl_br_line=ASSERT\(|NEVER\( --ignore-errors unused,mismatch,negative,inconsistent' ;;
 esac
 quiet() { "$@" >"$dir/lcov.log" 2>&1 || { cat "$dir/lcov.log"; exit 1; }; }
-quiet lcov -q $rc --capture --directory "$dir/sim" --directory "$dir/model" --base-directory . --no-external \
+quiet lcov -q $rc --gcov-tool "$gcov" --capture --directory "$dir/sim" --directory "$dir/model" --base-directory . --no-external \
     --output-file "$info.all"
 quiet lcov -q $rc --extract "$info.all" "$PWD/sim/*" "$PWD/model/*" --output-file "$info.rooms"
 quiet lcov -q $rc --remove "$info.rooms" '*_test.c' '*/sim/tests/test.c' '*/sim/tests/toy.h' '*/sim/bench*' '*/sim/real/*' \

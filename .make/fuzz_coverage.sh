@@ -5,7 +5,7 @@
 . .make/steps.sh
 
 LINES_MIN=${LINES_MIN:-90}
-have gcc && have gcov && can gcc --coverage || { echo "skipped: no gcc that counts here"; exit 0; }
+find_gcov || { echo "skipped: no gcc that counts here"; exit 0; }
 
 dir=$BUILD/cover
 corpus=$BUILD/fuzz/language/corpus
@@ -20,7 +20,7 @@ cat "$dir/driver.log"
 # "File '...'" and then "Lines executed:97.22% of 180", for each file; headers are counted where they are included.
 for source in scenarios/src/language/*.c scenarios/src/language/*/*.c; do
     case $source in *_test.c | */reference.c | */fault_text.c | */found.c | */notes.c | */revise.c) continue ;; esac
-    (cd "$dir/${source%/*}" && gcov -n "$(basename "${source%.c}").gcda" 2>/dev/null) |
+    (cd "$dir/${source%/*}" && "$gcov" -n "$(basename "${source%.c}").gcda" 2>/dev/null) |
         awk -v source="$source" '
             /^File / { mine = index($0, source) }
             /^Lines executed:/ && mine { sub(/^Lines executed:/, ""); split($0, f, /% of /); print source, f[2], f[1]; mine = 0 }'

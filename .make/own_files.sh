@@ -202,7 +202,7 @@ built_files() (
 # is_build FOLDER. Earlier versions left no claim, but their flags. Some of their targets left not even those, but these
 # compiled nothing in build/ itself.
 is_build() {
-    [ -f "$1/$CLAIM" ] || grep -qs -e ' -std=c11 -I\. -D_POSIX_C_SOURCE=.* -Wstrict-prototypes ' "$1/flags" ||
+    [ -f "$1/$CLAIM" ] || grep -qs -e ' -std=c[0-9]* -I\. -D_POSIX_C_SOURCE=.* -Wstrict-prototypes ' "$1/flags" ||
         { [ "$1" = build ] && ! built_files build | grep -Ev '^fencepost[-_][0-9]' | grep -Eq '^[^/]*$|^(sim|model|scenarios|reports)/'; }
 }
 

@@ -89,9 +89,18 @@ make_with_progress() {
     }
 }
 
-# build_counted TARGET...: builds below $BUILD/cover, which all coverage scripts share.
+# Sets $gcc and $gcov, and fails if they cannot count lines. gcov reads only what a gcc of its own version wrote, so it
+# is the one beside the compiler, such as gcov-16 for CC=gcc-16.
+find_gcov() {
+    gcc=$(command -v "${CC:-gcc}") && ! "$gcc" --version | grep -q clang || gcc=$(command -v gcc) || return
+    gcov=$(echo "$gcc" | sed 's|g\{0,1\}cc\([^/]*\)$|gcov\1|')
+    [ "$gcov" != "$gcc" ] && have "$gcov" || gcov=gcov
+    have "$gcov" && CC=$gcc sh .make/compiler.sh 2>/dev/null && can "$gcc" --coverage
+}
+
+# build_counted TARGET...: after find_gcov, builds below $BUILD/cover, which all coverage scripts share.
 build_counted() {
-    make_with_progress -j"$JOBS" BUILD="$BUILD/cover" CC=gcc CFLAGS='-O0 --coverage -DFENCEPOST_COVERAGE' LDFLAGS= "$@"
+    make_with_progress -j"$JOBS" BUILD="$BUILD/cover" CC="$gcc" CFLAGS='-O0 --coverage -DFENCEPOST_COVERAGE' LDFLAGS= "$@"
 }
 
 # Can compiler $1 build and run a program with the flags that follow?

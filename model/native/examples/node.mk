@@ -22,7 +22,9 @@ TO = $(call shell_word,$(OUT))
 LIBRARIES = $(FENCEPOST_FLAGS) $(LDLIBS) $(if $(filter %.cpp %.cc %.cxx,$(NODE)),-lstdc++ -lm)
 SOURCES = $(NODE_FILES) $(LIBRARIES)
 IS_CLANG = $(findstring clang,$(shell $(CC) --version))
-GCOV ?= $(if $(IS_CLANG),$(shell $(CC) -print-prog-name=llvm-cov) gcov,gcov)
+# gcov reads only what a gcc of its own version wrote, so it is the one beside the compiler: gcov-16 for gcc-16.
+GCOV_OF_GCC = $(wildcard $(shell command -v $(firstword $(CC)) | sed -n 's|g\{0,1\}cc\([^/]*\)$$|gcov\1|p'))
+GCOV ?= $(if $(IS_CLANG),$(shell $(CC) -print-prog-name=llvm-cov) gcov,$(or $(GCOV_OF_GCC),gcov))
 IS_LCOV_1 = $(filter 1.%,$(shell lcov --version 2>&1))
 # lcov 2 is stricter, and the counts of a node that has died do not add up.
 LCOV_FLAGS = -q $(if $(IS_LCOV_1),--rc lcov_branch_coverage=1,--branch-coverage --ignore-errors $(LCOV_IGNORES))
