@@ -175,7 +175,9 @@ static uint16_t local_roles(const struct subjects *subjects, uint32_t pc)
     return roles;
 }
 
-/* What a transaction changes counts at its commit, and what a script changes counts at the script. */
+/* What a transaction changes counts at its commit, and what a script changes counts at the script.
+ * A transaction is one block, from its OP_BEGIN to its only OP_COMMIT, and has no other inside. So one pass in the order
+ * of the code finds its writes. Its commit is a change if any branch of the block has one. */
 static void find_own_roles(struct subjects *subjects)
 {
     const struct model_plan *plan = subjects->p;
@@ -211,7 +213,10 @@ static uint16_t inherited_roles(const struct subjects *subjects, uint32_t pc, ui
     if (step->flags & STEP_IN_SECTION) /* the steps of a custom lock are no work of the worker's */
         return 0;
     const bool restarts = roles[pc] & STEP_ENDS_ROUND && step_ends_thread(step);
-    if (op_of(step)->flow == FLOW_RETURN || restarts) /* it may go on anywhere, or begin again */
+    /* FLOW_RETURN ends a handler for the whole program, or a section of a custom lock. The thread goes back to where it
+     * was, which may be anywhere. So, as after a restart, any change of the program may follow, but none is known to
+     * belong to this round. */
+    if (op_of(step)->flow == FLOW_RETURN || restarts)
         return roles[first] & STEP_CHANGE_AHEAD;
     if (roles[pc] & STEP_ENDS_ROUND) /* within the round, only what follows the loop is still to come */
         return (roles[step->jump] & STEP_CHANGE_AHEAD) | (roles[pc + 1] & inheritable);

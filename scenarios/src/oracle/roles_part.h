@@ -2,8 +2,8 @@
  *
  * roles_part.h - the *roles* of each step (model/plan/step_role.h), which show whether a worker stopped half way.
  *
- * A *change* is a step that writes a compared subject, or has a side effect. A *round* is one pass of a loop. The main
- * roles say whether a change can still follow a step in this round, or at all:
+ * A *change* is a step that writes the user's data, or has a side effect: see write_counts_as_change(). A *round* is
+ * one pass of a loop. The main roles say whether a change can still follow a step in this round, or at all:
  *
  *     write db/a 1     a change
  *     work 1s          a change follows in this round, so a worker that stops here has left its work half done
@@ -12,8 +12,14 @@
  * STEP_CHANGE_IN_ROUND and STEP_CHANGE_AHEAD say those two things, and a change has both. Of the other roles:
  *
  *     STEP_LAST_WRITE_WINS   a refusal of this write is no failure
+ *     STEP_KEYLESS_EFFECT    a judged side effect without a key, so that its receiver cannot recognise a repeat
+ *     STEP_POLLS             a wait inside a loop, during which a serial run may let another worker go on
  *     STEP_COMPENSATES       only a failure leads to this write or side effect
  *     STEP_GIVES_UP_IF_...   this branch of an `if` skips the rest of the round's work, and no serial run takes it
+ *
+ * Both errors can hide harm, so a step should be a change exactly if it can write. With a change too many, a worker
+ * that has done all its work can count as stopped half way. The reference runs may then stop early too, and accept
+ * more results. With one too few, a worker counts as finished while it still has a write to make.
  *
  * A *subject* is a key, column, table, queue or side effect. A *serial run* has no faults, and its workers run one
  * after another. subjects_part.h defines the other words.
