@@ -101,6 +101,7 @@ static bool changes_place(const struct model_plan *p, const struct record *r, co
             if (r->object == p->cells[cell_at(p, p->tables[place.index].first_row + i, place.column)].name)
                 return true;
         return false;
+    case PLACE_ROW_CONTENTS: return (r->verb == V_ADDS || r->verb == V_SETS) && r->actor == v->about;
     default: return (r->verb == V_ADDS || r->verb == V_ERASES) && r->actor == v->about;
     }
 }

@@ -27,7 +27,7 @@ static const struct result_entry *repeated_place(const struct design *d, uint32_
     const struct result_entry *found = NULL;
     for (uint32_t k = calm->n; k-- > 0 && result_repeat_is_doubtful(d->judge, i);) {
         const struct result_entry *e = &calm->entry[k];
-        if (result_subject_of(d->judge, e->place) == i &&
+        if (result_subject_of(d->judge, e->place) == i && e->place.kind != PLACE_ROW_CONTENTS &&
             (found == NULL || e->value.v != result_at_start(d->judge, e->place).v))
             found = e;
     }

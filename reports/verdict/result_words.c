@@ -34,7 +34,8 @@ struct text result_place_text(const struct model_plan *p, struct result_place pl
     switch ((enum place_kind)place.kind) {
     case PLACE_EFFECT: return PHRASE("the side effect {}[ for {}]", plan, text_value(place.index), key_of(place));
     case PLACE_KEY: return PHRASE("{:name}", plan, p->registers[place.index].name);
-    case PLACE_ROWS: return PHRASE("{:name}", plan, p->tables[place.index].name);
+    case PLACE_ROWS:
+    case PLACE_ROW_CONTENTS: return PHRASE("{:name}", plan, p->tables[place.index].name);
     case PLACE_ROW: return PHRASE("the row {:name}/{}", plan, p->tables[place.index].name, bare_key(p, place));
     case PLACE_CELL:
         return PHRASE("{:name}/{}.{:name}", plan, p->tables[place.index].name, bare_key(p, place),
@@ -56,6 +57,7 @@ struct text result_value_text(const struct model_plan *p, struct result_place pl
     case PLACE_EFFECT: return PHRASE("{#time|times}", v.v);
     case PLACE_ROWS:
     case PLACE_COUNT: return PHRASE("{#row|rows}", v.v);
+    case PLACE_ROW_CONTENTS: return PHRASE("values in other rows");
     case PLACE_ROW: return PHRASE("[?there|missing]", v.v != 0);
     case PLACE_JOB:
         return place.tag == TAG_NONE ? PHRASE("{#open job|open jobs}", v.v)
@@ -69,6 +71,8 @@ static struct text difference(const struct model_plan *p, const struct result_pa
     struct text place = result_place_text(p, d->place), got = result_value_text(p, d->place, d->a);
     if (d->place.kind == PLACE_KEY || d->place.kind == PLACE_CELL)
         return PHRASE("{} ends as {}, not {}", place, got, result_value_text(p, d->place, d->b));
+    if (d->place.kind == PLACE_ROW_CONTENTS)
+        return PHRASE("{} ends with the right values, but in the wrong rows", place);
     if (d->place.kind == PLACE_ROW || (d->place.kind == PLACE_JOB && d->place.tag != TAG_NONE))
         return PHRASE("{} is {} at the end", place, got);
     return PHRASE("{} [?happened|ends with] {}, not {}", place, d->place.kind == PLACE_EFFECT, got, d->b.v);

@@ -72,6 +72,30 @@ last_of_many 501 ''
 answers "writes that are too many to try do not count as judged" 0
 says 'runs.done is written every time'
 
+# --- tables whose keys differ from run to run
+
+# two_rows LINE...: a worker adds two rows whose keys are tokens. If it was slow, it first runs these lines.
+two_rows() {
+    design 'lock l central ttl 30s' 'table t at db' '  row mine n 1' '  row yours n 2' 'node a' 'a:' \
+        '  acquire l as first' '  release l' '  acquire l as second' '  let x = 10' '  let y = 20' '  let m = 1' \
+        '  let one = first.token' '  let two = second.token' '  let began = monotonic' '  work 1s' \
+        '  if monotonic - began > 2s:' "$@" '  transaction db:' '    insert t/[one] who "alice" amount x' \
+        '    insert t/[two] who "bob" amount y' '    update t/mine set n m' '    update t/yours set n 3 - m' \
+        '  release l' 'may pause a up to 5s'
+}
+two_rows '    let x = 20' '    let y = 10'
+answers "two rows that swap a value are wrong, although each value occurs once" 1
+says 't ends with the right values, but in the wrong rows'
+check "explain says so too" 0 explain design.fence --only 'before a works: pause a for 2s'
+says 't: the same values as without faults, but in other rows'
+echo 'ignore t.amount' >>design.fence
+check "unless that column is ignored" 0 exhaust design.fence
+two_rows '    let m = 2'
+answers "so are two rows that the file lists" 1
+says 'in the wrong rows'
+two_rows '    let one = second.token' '    let two = first.token'
+check "two rows that only swap their keys are right" 0 exhaust design.fence
+
 # --- long files
 
 after_comments() { # LINE...: a design with these lines after 1,100 comments

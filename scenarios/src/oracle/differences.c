@@ -82,14 +82,15 @@ bool value_is_possible(const struct result_judge *j, struct reference_span span,
         if (values_match(j, &pair))
             return true;
     }
-    return pair.place.kind == PLACE_JOB; /* another worker may still take the job */
+    /* Another worker may still take a job. And if only the contents of the rows differ, each value is a possible one. */
+    return pair.place.kind == PLACE_JOB || pair.place.kind == PLACE_ROW_CONTENTS;
 }
 
 /* A number that repeated work can push too far, such as a balance or the count of a side effect. */
 static bool is_amount(const struct result_entry *entry)
 {
     const enum place_kind kind = entry->place.kind;
-    return entry->value.tag == TAG_INT && kind != PLACE_ROW && kind != PLACE_COUNT && kind != PLACE_JOB;
+    return entry->value.tag == TAG_INT && kind != PLACE_ROW && kind < PLACE_COUNT;
 }
 
 /* Whether the entry lies outside the range of its initial value and its values in the references. */

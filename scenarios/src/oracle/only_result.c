@@ -130,7 +130,7 @@ rule_set broken_excusable_rules(struct sim *sim)
 
 /* place.index is the register of a PLACE_KEY, and else the table. A place in a table names its row by the value of its
  * key, and not by the slot that query_overwritten() needs. So it is enough that its column was overwritten in any row.
- * PLACE_ROW and PLACE_ROWS say which rows exist, so for them any column counts. */
+ * The other places of a table are about whole rows, so for them any column counts. */
 static bool was_overwritten(const struct model_plan *plan, struct sim *sim, struct result_place place)
 {
     if (place.kind == PLACE_KEY)
@@ -138,7 +138,7 @@ static bool was_overwritten(const struct model_plan *plan, struct sim *sim, stru
     if (place.kind == PLACE_EFFECT || place.kind == PLACE_JOB)
         return false;
     const struct table_plan *table = &plan->tables[place.index];
-    const bool any_column = place.kind == PLACE_ROW || place.kind == PLACE_ROWS;
+    const bool any_column = place.kind != PLACE_CELL && place.kind != PLACE_COUNT;
     for (uint32_t i = 0; i < (uint32_t)table->rows * table->columns; i++) {
         const bool is_in_place = any_column || i % table->columns == place.column;
         if (is_in_place && query_overwritten(sim, plan->n_registers + table->first_cell + i))

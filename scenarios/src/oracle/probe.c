@@ -261,7 +261,7 @@ static void mark_changed_by_restart(struct result_judge *j, const struct result 
 {
     for (uint32_t i = 0; i < restarted->n; i++) {
         const struct result_place place = restarted->entry[i].place;
-        if (place.kind == PLACE_ROW || place.kind == PLACE_COUNT || place.kind == PLACE_JOB)
+        if (place.kind == PLACE_ROW || place.kind >= PLACE_COUNT)
             continue;
         const struct result_pair with_calm = {place, restarted->entry[i].value, result_value(&j->calm, place)};
         if (result_pair_differs(&with_calm))

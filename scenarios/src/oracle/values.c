@@ -13,7 +13,8 @@
  * What must stay true:
  *  1. The entries are sorted by place_order(), each place occurs once, and `none` is not stored.
  *  2. A name is stored as a text.
- *  3. Where keys differ from run to run, rows, values and side effects are counted without their keys.
+ *  3. Where keys differ from run to run, rows, values and side effects are counted without their keys. Counts cannot
+ *     tell (alice, 10) and (bob, 20) from (alice, 20) and (bob, 10), so PLACE_ROW_CONTENTS does that.
  */
 #include "scenarios/src/oracle/result_part.h"
 
@@ -126,7 +127,19 @@ static bool row_will_expire(const struct model_plan *plan, struct sim *sim, uint
     return query_cell(sim, cell_at(plan, row, expiry_column)).tag == TAG_NS;
 }
 
-static void read_row(const struct subjects *subjects, struct sim *sim, uint32_t row, struct result *result)
+/* For PLACE_ROW_CONTENTS. Both are sums, so the order of the rows does not matter. */
+struct table_hashes {
+    uint64_t of_values, of_rows;
+};
+
+static uint64_t cell_hash(uint32_t column, struct value value)
+{
+    value = canonical(value);
+    return hash_mix(hash_mix(column * TAGS + value.tag) + (uint64_t)value.v);
+}
+
+static void read_row(const struct subjects *subjects, struct sim *sim, uint32_t row, struct result *result,
+                     struct table_hashes *hashes)
 {
     if (subjects->ignored_row[row])
         return;
@@ -148,16 +161,35 @@ static void read_row(const struct subjects *subjects, struct sim *sim, uint32_t 
         if (!keys_vary)
             put(result, place_of(PLACE_ROW, index, 0, key), one);
     }
+    uint64_t of_values = 0;
     for (uint32_t column = 0, cell = cell_at(plan, row, 0); column < table->columns; column++, cell++) {
         const uint32_t in_plan = table->first_column + column;
         if (subjects->left_out[subjects->columns + in_plan] != LEFT_IN || subjects->ignored_cell[cell])
             continue;
         const struct value value = read_cell(plan, sim, &plan->columns[in_plan], cell);
-        if (!keys_vary)
+        if (!keys_vary) {
             put(result, place_of(PLACE_CELL, index, column, key), value);
-        else if (value.tag != TAG_NONE)
+        } else if (value.tag != TAG_NONE) {
             put(result, place_of(PLACE_COUNT, index, column, value), one);
+            of_values += cell_hash(column, value);
+        }
     }
+    if (of_values != 0) {
+        const uint64_t of_key = plan->rows[row].listed ? row + 1 : 0; /* a row that the file lists keeps its key */
+        hashes->of_values += of_values;
+        hashes->of_rows += hash_mix(of_values + of_key);
+    }
+}
+
+static void read_table(const struct subjects *subjects, struct sim *sim, uint32_t index, struct result *result)
+{
+    const struct table_plan *table = &subjects->p->tables[index];
+    struct table_hashes hashes = {0};
+    for (uint32_t row = table->first_row; row < (uint32_t)table->first_row + table->rows; row++)
+        read_row(subjects, sim, row, result, &hashes);
+    if (table->kind == TABLE_PLAIN && hashes.of_values != 0)
+        put(result, place_of(PLACE_ROW_CONTENTS, index, 0, (struct value){(int64_t)hashes.of_values, TAG_INT}),
+            (struct value){(int64_t)hashes.of_rows, TAG_INT});
 }
 
 static void read_open_jobs(const struct subjects *subjects, struct sim *sim, struct result *result)
@@ -174,7 +206,7 @@ static void read_open_jobs(const struct subjects *subjects, struct sim *sim, str
 uint32_t result_capacity(const struct subjects *subjects)
 {
     const struct model_plan *plan = subjects->p;
-    return 1 + plan->effects + plan->n_registers + plan->n_tables + plan->n_rows + plan->n_cells + plan->n_jobs;
+    return 1 + plan->effects + plan->n_registers + 2 * plan->n_tables + plan->n_rows + plan->n_cells + plan->n_jobs;
 }
 
 static void drop_hidden_components(const struct subjects *subjects, struct result *result)
@@ -194,8 +226,8 @@ static void read_entries(const struct subjects *subjects, struct sim *sim, struc
     for (uint32_t i = registers.first; i < registers.first + registers.n; i++)
         if (subjects->left_out[i] == LEFT_IN)
             put(result, place_of(PLACE_KEY, i, 0, none), query_register(sim, (uint16_t)i));
-    for (uint32_t row = 0; row < subjects->p->n_rows; row++)
-        read_row(subjects, sim, row, result);
+    for (uint32_t table = 0; table < subjects->p->n_tables; table++)
+        read_table(subjects, sim, table, result);
     read_open_jobs(subjects, sim, result);
     ASSERT(result->n <= result_capacity(subjects));
     if (subjects->hidden != 0)
@@ -271,7 +303,8 @@ int64_t result_effects(const struct result *result, name_id effect)
 }
 
 /* One step of a merge join. A place that only one result has is `none` in the other. */
-bool result_next_pair(const struct result *a, const struct result *b, uint32_t *i, uint32_t *k, struct result_pair *out)
+static inline bool next_pair(const struct result *a, const struct result *b, uint32_t *i, uint32_t *k,
+                             struct result_pair *out)
 {
     const bool a_has_more = *i < a->n, b_has_more = *k < b->n;
     if (!a_has_more && !b_has_more)
@@ -285,4 +318,15 @@ bool result_next_pair(const struct result *a, const struct result *b, uint32_t *
     if (order >= 0)
         out->b = b->entry[(*k)++].value;
     return true;
+}
+
+/* PLACE_ROW_CONTENTS comes only if both results have it, and it differs. If one lacks it, the counts differ already. */
+bool result_next_pair(const struct result *a, const struct result *b, uint32_t *i, uint32_t *k, struct result_pair *out)
+{
+    while (next_pair(a, b, i, k, out)) {
+        const bool both_have_it = out->a.tag != TAG_NONE && out->b.tag != TAG_NONE;
+        if (out->place.kind != PLACE_ROW_CONTENTS || (both_have_it && result_pair_differs(out)))
+            return true;
+    }
+    return false;
 }

@@ -33,6 +33,9 @@ enum place_kind {
     PLACE_ROW,    /* 1 if table `index` has a row with this key */
     PLACE_CELL,   /* a column of that row */
     PLACE_COUNT,  /* in a table whose keys differ from run to run: how many rows have the value `key` in this column */
+    /* In such a table, unless it is a lock or queue: a hash of which values share a row. `key` is a hash of its
+     * counts, so two results both have this place only if all those counts agree. Only then is it compared. */
+    PLACE_ROW_CONTENTS,
     PLACE_JOB /* 1 if this job is open; without a key, how many are. `index` is a queue, or a table if `column` is 1 */
 };
 
