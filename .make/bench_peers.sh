@@ -27,8 +27,9 @@ cd "$BUILD/peers"
 
 build_peers() {
     echo "Building the programs for ns-3, SystemC and Spin."
-    g++ -std=c++17 -O2 -DNDEBUG -o hold_ns3 "$peers/hold_ns3.cc" -lns3-core
-    g++ -std=c++17 -O2 -DNDEBUG -o hold_systemc "$peers/hold_systemc.cc" -lsystemc
+    g++ -std=c++23 -O2 -DNDEBUG -o hold_ns3 "$peers/hold_ns3.cc" -lns3-core
+    # SystemC links only if this macro names the standard with which Debian has built it.
+    g++ -std=c++23 -DSC_CPLUSPLUS=201703L -O2 -DNDEBUG -o hold_systemc "$peers/hold_systemc.cc" -lsystemc
     spin -a "$peers/lock.pml"
     # Spin leaves out all that this model does not need. With -DHC4 it would miss 3% of the states.
     gcc -O2 -w -DSAFETY -DNOREDUCE -DNOFAIR -DNOBOUNDCHECK -DNOCOMP -o pan pan.c

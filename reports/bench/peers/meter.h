@@ -26,7 +26,7 @@ static inline bool meter_count(void)
 static inline void meter_print(int64_t now)
 {
     double seconds = (double)(clock() - meter_start) / CLOCKS_PER_SEC;
-    printf("%.2f %" PRIu64 " %" PRId64 "\n", 1e9 * seconds / TIMED_EVENTS, meter_events, now);
+    printf("%.2f %" PRIu64 " %" PRId64 "\n", 1e9 * seconds / (double)TIMED_EVENTS, meter_events, now);
 }
 
 #endif
