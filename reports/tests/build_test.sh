@@ -65,6 +65,9 @@ with_compiler "an older GCC is refused at once" 2 '__STDC_VERSION__ 202311L' '__
 complains 'It needs GCC 16'
 with_compiler "so is a clang without C23" 2 '__STDC_VERSION__ 201710L' '__GNUC__ 4' '__clang__ 1'
 complains 'CC=clang-22'
+name="a missing compiler is named"
+env -i PATH="$PATH" "$make" -C "$tree" -s BUILD="$work/versions" CC=no-such-cc "$work/versions/flags" >out 2>err
+complains "There is no compiler 'no-such-cc'"
 
 # optimises FILE LEVEL [VARIABLE=VALUE]: the last -O on the file's command line is this one.
 optimises() {
