@@ -210,8 +210,11 @@ static struct text result_text(const struct design *d, const struct requirement 
         const struct result_place place = calm->entry[i].place;
         result_subject(d->judge, result_subject_of(d->judge, place), &subject);
         if (subject.is_effect != (r->topic == TOPIC_EFFECT) ||
-            strcmp(d->c->sim.names->text[subject.owner], r->name) != 0 || place.kind == PLACE_ROW ||
-            place.kind >= PLACE_COUNT)
+            strcmp(d->c->sim.names->text[subject.owner], r->name) != 0)
+            continue;
+        if (place.kind == PLACE_ROW_CONTENTS && r->state == REQUIREMENT_BROKEN) /* their number may well be right */
+            SAY(&t, "and with the same values in each row, ");
+        if (place.kind == PLACE_ROW || place.kind >= PLACE_COUNT)
             continue;
         if (subject.is_effect) { /* a line of the file may have the upper bound already */
             const bool only_least = d->c->ignored_rules >> INV_EFFECT_ONCE & 1 ||

@@ -86,6 +86,7 @@ two_rows() {
 two_rows '    let x = 20' '    let y = 10'
 answers "two rows that swap a value are wrong, although each value occurs once" 1
 says 't ends with the right values, but in the wrong rows'
+says 't ends with 4 rows, and with the same values in each row'
 check "explain says so too" 0 explain design.fence --only 'before a works: pause a for 2s'
 says 't: the same values as without faults, but in other rows'
 echo 'ignore t.amount' >>design.fence
@@ -95,6 +96,17 @@ answers "so are two rows that the file lists" 1
 says 'in the wrong rows'
 two_rows '    let one = second.token' '    let two = first.token'
 check "two rows that only swap their keys are right" 0 exhaust design.fence
+linked() { # the key of the second row
+    design 'lock l central ttl 10s' 'table log at db' 'table pay at db' 'node a b' 'a:' '  acquire l as g' \
+        '  transaction db:' '    insert log/[g.token] who "ann"' "    insert pay/$1 amount 10" '  release l' \
+        'b:' '  acquire l' '  release l' 'may pause a up to 1s'
+}
+linked '[g.token]'
+answers "the answer says that a key which may link two tables is not compared" 0
+says 'which rows of `log` and `pay` share a key'
+linked ann
+answers "but not if only one table has such keys" 0
+says_not 'share a key'
 
 # --- long files
 

@@ -397,6 +397,7 @@ void result_subject(const struct result_judge *j, uint32_t subject, struct subje
     out->stated = traits & TRAIT_STATED;
     out->decided = traits & TRAIT_DECIDED;
     out->unwatched = traits & TRAIT_UNWATCHED;
+    out->keys_vary = traits & TRAIT_KEYS_VARY;
     out->is_effect = subject >= subjects->effects;
     out->is_queue = subject_is_queue(subjects, subject);
     out->owner = subject_owner(subjects, subject);

@@ -239,6 +239,7 @@ struct subject {
     bool stated;    /* a requirement of the file reads it */
     bool decided;   /* an `at end` line says which of its values are right */
     bool unwatched; /* peers share it, and no requirement is about it */
+    bool keys_vary; /* the keys of its rows or side effects differ from run to run, and are left out */
     bool is_effect, is_queue;
     name_id owner;               /* its store, table, queue or effect */
     char text[PLACE_TEXT_BYTES]; /* as `ignore` names it */
