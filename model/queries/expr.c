@@ -20,8 +20,6 @@
 #include "model/queries/visible.h"
 #include "model/world/draw.h"
 
-#include <stdckdint.h>
-
 uint16_t node_with_name(const struct model_plan *p, struct value name)
 {
     for (uint16_t i = 0; value_is_word(name) && i < (uint16_t)p->sim->n_processes; i++)

@@ -9,8 +9,15 @@
 #ifndef FENCEPOST_SIM_BASE_H
 #define FENCEPOST_SIM_BASE_H
 
+#include <stdckdint.h>
 #include <stddef.h>
 #include <stdint.h>
+
+#ifndef ckd_add /* FreeBSD hides these from a program that asks for POSIX */
+#define ckd_add(result, a, b) __builtin_add_overflow(a, b, result)
+#define ckd_sub(result, a, b) __builtin_sub_overflow(a, b, result)
+#define ckd_mul(result, a, b) __builtin_mul_overflow(a, b, result)
+#endif
 
 /* True time, clock readings and durations: nanoseconds, at most NS_MAX. */
 typedef int64_t ns;

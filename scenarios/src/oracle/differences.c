@@ -82,7 +82,7 @@ bool value_is_possible(const struct result_judge *j, struct reference_span span,
         if (values_match(j, &pair))
             return true;
     }
-    /* Another worker may still take a job. And if only the contents of the rows differ, each value is a possible one. */
+    /* Another worker may still take a job. If only the contents of rows differ, each value is a possible one. */
     return pair.place.kind == PLACE_JOB || pair.place.kind == PLACE_ROW_CONTENTS;
 }
 

@@ -176,8 +176,8 @@ static uint16_t local_roles(const struct subjects *subjects, uint32_t pc)
 }
 
 /* What a transaction changes counts at its commit, and what a script changes counts at the script.
- * A transaction is one block, from its OP_BEGIN to its only OP_COMMIT, and has no other inside. So one pass in the order
- * of the code finds its writes. Its commit is a change if any branch of the block has one. */
+ * A transaction is one block, from its OP_BEGIN to its only OP_COMMIT, and has no other inside. So one pass in the
+ * order of the code finds its writes. Its commit is a change if any branch of the block has one. */
 static void find_own_roles(struct subjects *subjects)
 {
     const struct model_plan *plan = subjects->p;

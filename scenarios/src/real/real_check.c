@@ -7,7 +7,6 @@
  */
 #include "scenarios/src/real/real_part.h"
 
-#include <stdckdint.h>
 #include <stdio.h>
 #include <string.h>
 

@@ -7,7 +7,6 @@
  */
 #include "scenarios/src/real/real_part.h"
 
-#include <stdckdint.h>
 #include <string.h>
 
 const char *real_token_of(const char *rest, uint64_t *token)
