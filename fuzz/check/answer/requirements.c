@@ -20,9 +20,13 @@
 
 bool requirements_are_same(const struct requirement *a, const struct requirement *b)
 {
-    bool by_name = a->topic == TOPIC_EFFECT || a->topic == TOPIC_DATA;
-    return a->topic == b->topic && a->wanted == b->wanted && (a->topic != TOPIC_LINE || a->line == b->line) &&
-           (!by_name || strcmp(a->name, b->name) == 0);
+    if (a->topic != b->topic || a->wanted != b->wanted)
+        return false;
+    if (a->topic == TOPIC_EFFECT || a->topic == TOPIC_DATA) {
+        ASSERT(a->name != NULL && b->name != NULL);
+        return strcmp(a->name, b->name) == 0;
+    }
+    return a->topic != TOPIC_LINE || a->line == b->line;
 }
 
 /* Finds the requirement, or adds it. */

@@ -79,6 +79,7 @@ enum finding_kind cell_run_kind(const struct cell_run *x)
 static rule_set rule_of_run(const struct cell_run *x, enum finding_kind kind)
 {
     const uint32_t violation = x->harm == NONE32 && cell_is_lesser(kind) ? x->lesser : x->harm;
+    ASSERT(violation == NONE32 || x->r != NULL);
     if (violation != NONE32)
         return RULE_BIT(x->r->violation[violation].invariant);
     if (x->fails)

@@ -31,6 +31,7 @@ says_not libFuzzer
 
 # Apple's clang knows C23 and compiles for libFuzzer, but lacks its library.
 mkdir apple
+# shellcheck disable=SC2016 # the script expands its own argument
 printf '#!/bin/sh\n[ "$2" != -E ] || exit 0\necho "ld: library libclang_rt.fuzzer_osx.a not found" >&2\nexit 1\n' >apple/clang
 chmod +x apple/clang
 without_libfuzzer() { fuzzes "$@" MAKE=true BUILD="$work/given" PATH="$work/apple:$PATH" CC=; }

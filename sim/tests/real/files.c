@@ -58,7 +58,7 @@ static void write_through_mapping(int fd)
 {
     char byte;
     char *page = pread(fd, &byte, 1, 0) == 1 ? mmap(NULL, 1, PROT_WRITE, MAP_SHARED, fd, 0) : MAP_FAILED;
-    if (report("mmap", page == MAP_FAILED ? -1 : 0) == 0) {
+    if (report("mmap", page == MAP_FAILED ? -1 : 0) == 0 && page != MAP_FAILED) {
         page[0] = 'M';
         CHECK(munmap(page, 1) == 0);
     }
