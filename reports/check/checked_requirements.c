@@ -212,7 +212,7 @@ static struct text result_text(const struct design *d, const struct requirement 
         if (subject.is_effect != (r->topic == TOPIC_EFFECT) ||
             strcmp(d->c->sim.names->text[subject.owner], r->name) != 0)
             continue;
-        if (place.kind == PLACE_ROW_CONTENTS && r->state == REQUIREMENT_BROKEN) /* their number may well be right */
+        if (place.kind == PLACE_ROW_CONTENTS && r->has_mixed_rows) /* the number of rows is right */
             SAY(&t, "and with the same values in each row, ");
         if (place.kind == PLACE_ROW || place.kind >= PLACE_COUNT)
             continue;

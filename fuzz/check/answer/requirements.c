@@ -259,8 +259,11 @@ bool mark_broken(struct answer *a, const struct design *d, enum row row, const s
         bool counts = !may_have_excuse || is_reported_by_search ||
                       (strcmp(name, END_RULE) == 0 && all_faults_have_ended(&x));
         if ((x.harms >> rule & 1 && counts && cell->kind == CELL_HARM) ||
-            (rule == INV_WHOLE_WORK && cell->kind == CELL_HALF_DONE))
-            any_new |= requirement_break(listed(a, broken_by(x.r, rule)), row, cell);
+            (rule == INV_WHOLE_WORK && cell->kind == CELL_HALF_DONE)) {
+            struct requirement *r = listed(a, broken_by(x.r, rule));
+            any_new |= requirement_break(r, row, cell);
+            r->has_mixed_rows |= r->topic == TOPIC_DATA && x.r->result.differs.place.kind == PLACE_ROW_CONTENTS;
+        }
     }
     for (uint32_t i = 0; x.r != NULL && x.always_false && i < x.r->n_misses; i++) {
         const struct expectation *e = &x.c->expectations[x.r->misses[i].expectation];

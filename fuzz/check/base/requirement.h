@@ -50,6 +50,7 @@ struct requirement {
     uint32_t line;        /* the line that states it; 0: none */
     enum row row;         /* if it is broken: the most ordinary faults that are known to break it */
     const struct check_cell *example;
+    bool has_mixed_rows; /* of a table: some run ends with the right values, but in the wrong rows */
 };
 
 struct answer {
