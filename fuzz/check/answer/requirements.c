@@ -97,6 +97,18 @@ static void watch(struct watched *w, const char *name)
     w->any = true;
 }
 
+/* In a program that claims jobs, the job stands in for a missing key. */
+static void watch_keyed_effects(const struct model_plan *p, struct ids program, struct watched *effects)
+{
+    const struct instr *first = &p->code[program.first], *end = first + program.n;
+    bool claims_jobs = false;
+    for (const struct instr *k = first; k < end; k++)
+        claims_jobs |= step_claims_job(p, k);
+    for (const struct instr *k = first; k < end; k++)
+        if (step_is_keyed_effect(k) || (step_is(k, HAS_SIDE_EFFECT) && claims_jobs))
+            watch(effects, p->sim->names->text[k->text]);
+}
+
 static struct uses find_uses(const struct design *d)
 {
     const struct model_plan *p = &d->c->model;
@@ -109,10 +121,10 @@ static struct uses find_uses(const struct design *d)
             watch(step_claims_job(p, k) ? &u.queue : &u.lock, name);
             watch(&u.granter, name);
         }
-        if (step_is(k, HAS_SIDE_EFFECT) && (k->expr != NONE32 || u.queue.any))
-            watch(&u.keyed_effect, names[k->text]);
         u.reads |= !step_is_from_protocol(k) && step_is(k, READS_DATA);
     }
+    for (uint32_t client = 0; client < p->n_clients; client++)
+        watch_keyed_effects(p, program_code(p, client), &u.keyed_effect);
     for (uint32_t i = 0; i < p->n_replica_sets; i++)
         watch(&u.server, names[p->replica_sets[i].name]);
     for (uint32_t i = 0; i < result_subjects(d->judge); i++) {

@@ -145,6 +145,11 @@ deliver 'ignore rule effect-once'
 answers "at-least-once delivery can be accepted" 0 --strict=safe
 says 'ignored     "mail" happens at most once for each key or job'
 check "fuzz cannot look for an ignored rule" 2 fuzz design.fence --find effect-once
+design 'queue q lease 5s' '  job "j"' 'node a b mailer' 'a, b:' '  claim q within 20s as job' '  complete job' \
+    'mailer:' '  effect "mail"' 'may pause a up to 1s'
+answers "a side effect without a key does not belong to the jobs of an earlier program" 0 --json
+says '"rule":"no-lost-job"'
+says_not effect-once
 
 while IFS='|' read -r line message; do
     deliver "$line"
