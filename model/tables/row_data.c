@@ -349,7 +349,9 @@ static bool claim_tests(const struct model_plan *p, uint32_t table, uint32_t col
     return false;
 }
 
-bool statement_only_notes_time(const struct model_plan *p, const struct instr *k)
+/* Whether all data that an update sets are times that belong to the grant: it sets them together with a part of the
+ * grant, or a claim tests them, as with a heartbeat. */
+static bool statement_only_notes_time(const struct model_plan *p, const struct instr *k)
 {
     const struct ids sets = p->statements[k->statement].sets;
     for (uint32_t i = sets.first; i < sets.first + sets.n; i++) {
@@ -361,4 +363,11 @@ bool statement_only_notes_time(const struct model_plan *p, const struct instr *k
             return false;
     }
     return true;
+}
+
+bool step_only_keeps_lock_row(const struct model_plan *p, const struct instr *k)
+{
+    if (!step_writes_rows(k) || step_is_script(p, k) || p->tables[k->table].kind != TABLE_LOCK)
+        return false;
+    return !statement_writes_under_grant(p, k) || statement_only_notes_time(p, k);
 }

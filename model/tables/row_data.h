@@ -25,9 +25,9 @@ bool column_is_never_set_back(const struct model_plan *p, uint32_t table, uint32
 bool statement_serves_grant(const struct model_plan *p, const struct instr *k);
 /* Whether the step is an update that sets only columns with data. */
 bool statement_sets_only_data(const struct model_plan *p, const struct instr *k);
-/* Whether all data that an update sets are times that belong to the grant: it sets them together with a part of the
- * grant, or a claim tests them, as with a heartbeat. */
-bool statement_only_notes_time(const struct model_plan *p, const struct instr *k);
+/* Whether the step only takes, renews or releases a row of a lock table. That is no work under the lock, even if it
+ * also notes the time. It may be any step. */
+bool step_only_keeps_lock_row(const struct model_plan *p, const struct instr *k);
 bool statement_only_gives_job_back(const struct model_plan *p, const struct instr *k); /* for any step */
 /* Whether no-stale-write judges this statement on any table. A claim begins a grant, so it is under none. The end of a
  * job is left to the rules for jobs. */

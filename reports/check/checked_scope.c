@@ -85,7 +85,7 @@ static bool loops_without_deadline(const struct model_plan *p)
         if (p->own_lines[i].within > 0)
             return false;
     for (uint32_t i = 0; i < p->n_clients; i++)
-        if (program_loops_with_lock(p, i))
+        if (locks_held_in_loops(p, i) != 0)
             return true;
     return false;
 }

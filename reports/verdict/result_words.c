@@ -130,7 +130,7 @@ struct text result_sentence(const struct run *r)
     case RESULT_TWO_LEADERS:
         if (p->leadership == 0)
             return PHRASE("too many workers go on under {:name} for ever, among them {:name} and {:name}. Each must "
-                          "stop when it loses the lock, or `release` it when it is done",
+                          "stop when it loses the lock, or release it when it is done",
                           p->sim, v->about, v->leaders[0], v->leaders[1]);
         return PHRASE("{:name} and {:name} both still lead and work, long after the faults", p->sim, v->leaders[0],
                       v->leaders[1]);

@@ -287,7 +287,7 @@ static void prepare(struct result_judge *j, const struct result_judge *like)
     find_workers(j);
     j->components = separate_components(plan);
     deadlock_prepare(j);
-    j->has_leaders = plan_has_leaders(plan);
+    j->leader_locks = locks_of_leaders(plan);
     j->scope.loops_change = loops_change(j);
 
     /* What is left out. This takes trial runs. */

@@ -342,9 +342,9 @@ ns time_to_recover(const struct result_judge *j, struct sim *s);
 
 /* --- two_leaders.c --- */
 
-bool plan_has_leaders(const struct model_plan *p);
-/* The first such lock from the lock `first` on; NONE16: there is none. */
-uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *s, uint16_t first);
+/* These two return a bit for each resource: the locks under which a node can lead, and those with too many leaders. */
+uint64_t locks_of_leaders(const struct model_plan *p);
+uint64_t locks_with_two_leaders(const struct result_judge *j, struct sim *s);
 bool two_lead_after_faults(const struct result_judge *j, struct sim *s);
 /* Continues o, a copy of a run for which two_lead_after_faults() was true. Fills v if two leaders of this lock go on
  * working. */
@@ -386,7 +386,7 @@ struct result_judge {
     uint8_t *says_ending;              /* by line of the file's rules: see says_how_a_run_ends() */
     uint8_t *dead_in_calm;             /* by job: it runs out of attempts even without faults */
     const struct references *finished; /* of all workers, each with one start. NULL: there is no failure_value */
-    bool has_leaders;
+    uint64_t leader_locks;             /* see locks_of_leaders() */
     /* The calm run breaks an `always` line when played past `until`, so such lines cannot reject a reference run. */
     bool calm_breaks_line;
     bool keeps_all_references; /* keep even runs that break a rule: work.c asks only what gets done */

@@ -10,15 +10,18 @@
  * Example: leader a pauses, and b is elected. If a steps down at b's next heartbeat, all is well. If a never checks its
  * term again, and both still write in the second period, that is a split-brain.
  *
- * A worker that takes a lock and then loops for ever is a leader too. A semaphore may have one for each permit.
+ * A worker that takes a lock, or a row of a lock table, and then loops for ever is a leader too. A semaphore may have
+ * one leader for each permit. Workers that ask again in each round, and let each lease expire, only take turns.
  *
  * What must stay true:
  *  1. No grace period begins while a fault lasts in the leaders' component.
  *  2. Leaders that merely believe in their role are not reported: too many of them must also work.
  *  3. If the second period is cut short before too many have worked, the outcome is unknown.
+ *  4. Workers that take turns count as one leader together. They never excuse a leader that does not ask again.
  */
 #include "model/program/graph.h"
 #include "model/program/summary.h"
+#include "model/tables/row_data.h"
 #include "scenarios/src/oracle/observe_part.h"
 
 /* A grace period is generous, so that a slow but correct election is not blamed. */
@@ -46,7 +49,7 @@ static bool leads(const struct model_plan *p, struct sim *sim, uint16_t lock, ui
         if (process_of_client(p, client) != process || !query_has(sim, client, lock))
             continue;
         const bool runs = query_step(sim, client) != NONE32;
-        if (runs && program_loops_with_lock(p, client))
+        if (runs && locks_held_in_loops(p, client) >> lock & 1)
             return true;
     }
     return false;
@@ -70,30 +73,32 @@ uint64_t rival_leaders(const struct model_plan *p, struct sim *sim, uint16_t loc
     return leaders > leaders_allowed(p, lock) ? components : 0;
 }
 
-bool plan_has_leaders(const struct model_plan *p)
+uint64_t locks_of_leaders(const struct model_plan *p)
 {
+    uint64_t locks = 0;
     for (uint32_t client = 0; client < p->n_clients; client++)
-        if (program_loops_with_lock(p, client))
-            return true;
-    return p->leadership != 0;
+        locks |= locks_held_in_loops(p, client);
+    for (uint32_t lock = 0; lock < p->n_locks; lock++) {
+        if (is_leadership(p, lock))
+            locks |= UINT64_C(1) << lock;
+        else if (p->locks[lock].shares) /* any number of readers may hold it */
+            locks &= ~(UINT64_C(1) << lock);
+    }
+    return locks;
 }
 
-uint16_t lock_with_two_leaders(const struct result_judge *j, struct sim *sim, uint16_t first)
+uint64_t locks_with_two_leaders(const struct result_judge *j, struct sim *sim)
 {
-    const struct model_plan *p = &j->c->model;
-    if (!j->has_leaders)
-        return NONE16;
-    for (uint16_t lock = first; lock < (uint16_t)p->n_locks; lock++) {
-        const bool is_exclusive = is_leadership(p, lock) || !p->locks[lock].shares;
-        if (is_exclusive && rival_leaders(p, sim, lock) & ~j->subjects.hidden)
-            return lock;
-    }
-    return NONE16;
+    uint64_t locks = 0;
+    for (uint64_t left = j->leader_locks; left != 0; left &= left - 1)
+        if (rival_leaders(&j->c->model, sim, lowest_bit(left)) & ~j->subjects.hidden)
+            locks |= UINT64_C(1) << lowest_bit(left);
+    return locks;
 }
 
 bool two_lead_after_faults(const struct result_judge *j, struct sim *sim)
 {
-    if (lock_with_two_leaders(j, sim, 0) == NONE16)
+    if (locks_with_two_leaders(j, sim) == 0)
         return false;
     return !faults_last(j, sim, false) && !sim_outstanding_among(sim, j->judged);
 }
@@ -152,47 +157,70 @@ static struct ids main_loop_around(const struct model_plan *p, uint32_t pc)
     return loop;
 }
 
-/* The writes with which a custom lock is taken and renewed (STEP_IN_SECTION) are not the work of its holder. */
+/* The writes that take and renew a custom lock (STEP_IN_SECTION) or a lock row do not count. The parts of a step are
+ * the step itself, and for a script the steps inside it. */
+static bool changes_data(const struct model_plan *p, const struct instr *step)
+{
+    for (const struct instr *part = step; part < step_parts_end(p, step); part++) {
+        const bool keeps_lock = part->flags & STEP_IN_SECTION || step_only_keeps_lock_row(p, part);
+        if (step_is(part, CHANGES_DATA) && !step_is_script(p, part) && !keeps_lock)
+            return true;
+    }
+    return false;
+}
+
 static bool loop_changes_data(const struct model_plan *p, uint32_t pc)
 {
     const struct ids loop = main_loop_around(p, pc);
     for (uint32_t i = loop.first; i < loop.first + loop.n; i++)
-        if (step_is(&p->code[i], CHANGES_DATA) && !(p->code[i].flags & STEP_IN_SECTION))
+        if (changes_data(p, &p->code[i]))
             return true;
     return false;
 }
 
-/* What a process was seen to do: three kinds of work, and any step in a loop that changes data. */
+/* What a process was seen to do: three kinds of work, any step in a loop that changes data, and a request. */
 enum seen {
     SEEN_CHANGE = 1,    /* a step that changes data */
     SEEN_AS_HOLDER = 2, /* a step that the rules count as work under a lock, such as `work` or `effect` */
-    SEEN_FOR_PEERS = 4, /* a step that matters to the other nodes, such as `send` or `decide` */
-    SEEN_IN_CHANGING_LOOP = 8
+    SEEN_FOR_PEERS = 4, /* a step that matters to the other nodes, such as `send`, `decide` or a renewal */
+    SEEN_IN_CHANGING_LOOP = 8,
+    SEEN_ASKING = 16 /* it has asked for the lock whose leaders are watched */
 };
 
 static void note_step(const struct model_plan *p, uint8_t *seen, uint32_t pc)
 {
-    if (step_is(&p->code[pc], CHANGES_DATA))
+    if (changes_data(p, &p->code[pc]))
         *seen |= SEEN_CHANGE;
     if (step_is(&p->code[pc], ACTS_AS_HOLDER))
         *seen |= SEEN_AS_HOLDER;
-    if (step_is(&p->code[pc], AFFECTS_PEERS))
+    if (step_is(&p->code[pc], AFFECTS_PEERS) || step_only_keeps_lock_row(p, &p->code[pc]))
         *seen |= SEEN_FOR_PEERS;
     if (!(*seen & SEEN_IN_CHANGING_LOOP) && loop_changes_data(p, pc))
         *seen |= SEEN_IN_CHANGING_LOOP;
 }
 
+static void note_askers(const struct result_judge *j, const struct observer *copy, uint16_t lock, uint8_t *seen)
+{
+    const struct model_plan *p = &j->c->model;
+    for (uint32_t client = 0; client < p->n_clients; client++)
+        if (copy->step[client] != NONE32 && j->asks_of_step[copy->step[client]] >> lock & 1)
+            seen[process_of_client(p, client)] |= SEEN_ASKING;
+}
+
 /* Plays a grace period, and fills `seen`, which is by process. copy->served gets the locks that were granted in that
  * time. Returns false if an error or the limit of events has ended the period early. */
-static bool watch_work(const struct result_judge *j, struct observer *copy, uint8_t *seen)
+static bool watch_work(const struct result_judge *j, struct observer *copy, uint16_t lock, uint8_t *seen)
 {
     const struct model_plan *p = &j->c->model;
     const struct play_limit limit = limit_from_now(copy, grace_period(j->flow), QUIET_EVENTS);
     memset(seen, 0, p->sim->n_processes);
     copy->served = 0;
-    while (observer_next(copy, limit))
+    note_askers(j, copy, lock, seen);
+    while (observer_next(copy, limit)) {
+        note_askers(j, copy, lock, seen);
         if (copy->done_by != NONE16)
             note_step(p, &seen[process_of_client(p, copy->done_by)], copy->done);
+    }
     return !copy->broken && copy->events < limit.events;
 }
 
@@ -243,12 +271,18 @@ static struct split_brain find_split_brain(const struct model_plan *p, const str
                                            uint16_t lock)
 {
     const enum seen work = work_of_leaders(p, copy, seen, lock);
+    const bool lock_was_granted = copy->served >> lock & 1;
     uint16_t first = NONE16;
     uint32_t at_work = 0;
+    bool has_counted_turns = false;
     for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes; process++) {
         const bool works = seen[process] & work || awaits_work(p, copy, work, process);
         if (!works || !leads(p, copy->r->sim, lock, process))
             continue;
+        const bool takes_turns = lock_was_granted && seen[process] & SEEN_ASKING;
+        if (takes_turns && has_counted_turns)
+            continue;
+        has_counted_turns |= takes_turns;
         if (first == NONE16)
             first = process;
         at_work++;
@@ -268,14 +302,12 @@ enum two_leaders two_leaders_probe(struct result_judge *j, struct observer *copy
     if (!both_still_lead)
         return TWO_LEADERS_NONE;
 
-    const bool has_watched_whole_period = watch_work(j, copy, j->worked);
-    if (copy->served >> lock & 1) /* the nodes take turns, and let each lease expire */
-        return TWO_LEADERS_NONE;
+    const bool has_watched_whole_period = watch_work(j, copy, lock, j->worked);
     const struct split_brain split = find_split_brain(p, copy, j->worked, lock);
     if (split.surplus == NONE16)
         return has_watched_whole_period ? TWO_LEADERS_NONE : TWO_LEADERS_UNKNOWN;
     *verdict = (struct result_verdict){
-        .about = p->locks[lock].name,
+        .about = resource_name(p, lock),
         .asker = NONE16,
         .leaders = {p->sim->processes[split.first].name, p->sim->processes[split.surplus].name},
         .of_semaphore = is_semaphore(p, lock),

@@ -68,11 +68,10 @@ static void check_two_leaders(struct result_judge *j, struct sim *sim, struct re
         return;
     bool is_unknown = false;
     /* Two leaders of one lock may do no harm, while those of the next do. */
-    for (uint16_t lock = lock_with_two_leaders(j, sim, 0); lock != NONE16;
-         lock = lock_with_two_leaders(j, sim, (uint16_t)(lock + 1))) {
+    for (uint64_t left = locks_with_two_leaders(j, sim); left != 0; left &= left - 1) {
         if (!copy_run(j, sim, &j->later))
             return;
-        const enum two_leaders outcome = two_leaders_probe(j, &j->later, lock, verdict);
+        const enum two_leaders outcome = two_leaders_probe(j, &j->later, lowest_bit(left), verdict);
         if (outcome == TWO_LEADERS_FOUND) {
             verdict->kind = RESULT_TWO_LEADERS;
             return;
@@ -310,7 +309,7 @@ bool result_stays_right(struct result_judge *j, struct sim *sim, struct result_v
     if (!j->scope.compares || run.too_many_starts)
         return false;
     const bool may_deadlock = j->suspects != NULL;
-    if (may_deadlock || lock_with_two_leaders(j, sim, 0) != NONE16)
+    if (may_deadlock || locks_with_two_leaders(j, sim) != 0)
         return false;
     const rule_set broken = broken_excusable_rules(sim);
     if (broken != 0) {

@@ -101,13 +101,10 @@ static bool propagate(const struct model_plan *p, uint32_t client, uint32_t pc, 
     return grows;
 }
 
-/* Taking, renewing or releasing a lock in a table is no work under that lock, even if it also notes the time. */
 static bool changes_data(const struct model_plan *p, const struct instr *k)
 {
-    if (!is_of_user(k) || step_is_script(p, k) || step_claims_job(p, k))
+    if (!is_of_user(k) || step_is_script(p, k) || step_claims_job(p, k) || step_only_keeps_lock_row(p, k))
         return false;
-    if (is_on_table(p, k, TABLE_LOCK))
-        return statement_writes_under_grant(p, k) && !statement_only_notes_time(p, k);
     return step_is(k, CHANGES_DATA | CHANGES_QUEUE | CHANGES_ROLE);
 }
 
@@ -115,6 +112,7 @@ static bool changes_data(const struct model_plan *p, const struct instr *k)
 struct thread_usage {
     uint64_t takes, jobs;                /* the locks that it takes, and the jobs that it may claim */
     uint64_t at_changes, at_stores;      /* the locks that it may hold at a change, and at a write to a store */
+    uint64_t in_loops;                   /* see locks_held_in_loops() */
     bool takes_exclusive;                /* it takes a job, or a lock that is not shared */
     bool changes, writes, writes_stores; /* whether it has any such step */
 };
@@ -124,6 +122,11 @@ static bool takes_exclusive(const struct model_plan *p, const struct instr *k)
     if (k->op == OP_ACQUIRE)
         return !is_semaphore(p, k->lock) && !(k->flags & STEP_SHARED);
     return step_asks_for(p, k) != 0 || step_claims_job(p, k);
+}
+
+static bool closes_endless_loop_of_user(const struct instr *k)
+{
+    return !step_is_from_protocol(k) && (step_is_periodic(k) || step_is_jump(k, JUMP_AGAIN));
 }
 
 static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t client, struct held *before)
@@ -137,8 +140,12 @@ static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t 
         for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
             grows |= propagate(p, client, pc, before);
     }
+    uint64_t asked_for = 0, held_between_rounds = 0;
     for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
         const struct instr *k = &p->code[pc];
+        asked_for |= step_asks_for(p, k);
+        if (closes_endless_loop_of_user(k))
+            held_between_rounds |= before[pc].once;
         u.takes |= locks_taken(p, k);
         u.jobs |= jobs_claimed(p, k);
         u.takes_exclusive |= takes_exclusive(p, k);
@@ -153,6 +160,7 @@ static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t 
             u.at_stores |= held;
         }
     }
+    u.in_loops = held_between_rounds & asked_for; /* without jobs, and without the leadership of `lead` */
     return u;
 }
 
@@ -204,6 +212,7 @@ void find_lock_usage(const struct model_plan *p, struct arena *arena, struct pro
     struct thread_usage *threads = arena_alloc(arena, (p->n_clients + 1) * sizeof *threads);
     bool *acts_for_node = arena_alloc(arena, (p->n_clients + 1) * sizeof *acts_for_node);
     uint64_t *linked = arena_alloc(arena, (p->n_clients + 1) * sizeof *linked);
+    uint64_t *in_loops = arena_alloc(arena, (p->n_clients + 1) * sizeof *in_loops);
     uint64_t taken = 0, with_data = 0;
     if (arena->failed)
         return;
@@ -211,6 +220,7 @@ void find_lock_usage(const struct model_plan *p, struct arena *arena, struct pro
         threads[i] = usage_of_thread(p, i, before);
     for (uint32_t i = 0; i < p->n_clients; i++) {
         const struct thread_usage *own = &threads[i];
+        in_loops[i] = own->in_loops;
         taken |= own->takes;
         with_data |= own->at_changes;
         u->held_at_stores |= own->at_stores;
@@ -231,5 +241,6 @@ void find_lock_usage(const struct model_plan *p, struct arena *arena, struct pro
             u->acts_for_node = acts_for_node;
     }
     u->linked = linked;
+    u->in_loops = in_loops;
     u->locks_without_data = taken & ~with_data;
 }
