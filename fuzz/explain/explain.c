@@ -81,13 +81,22 @@ static void choose(struct explanation *x)
 
 /* --- life ------------------------------------------------------------------------------------------ */
 
+/* Whether a node begins to lead, or one of the verdict's two leaders gets their lock. */
+static bool makes_leader(const struct model_plan *p, const struct record *r, const struct result_verdict *v)
+{
+    if (r->verb != V_ACQUIRES || r->object != v->about)
+        return r->verb == V_TAKES_LEAD;
+    const name_id node = record_node(p, r);
+    return node == v->leaders[0] || node == v->leaders[1];
+}
+
 static bool changes_place(const struct model_plan *p, const struct record *r, const struct result_verdict *v)
 {
     const struct result_place place = v->differs.place;
     if (v->kind == RESULT_STUCK)
         return r->verb == V_GRANTS;
     if (v->kind == RESULT_TWO_LEADERS)
-        return r->verb == V_TAKES_LEAD;
+        return makes_leader(p, r, v);
     switch ((enum place_kind)place.kind) {
     case PLACE_EFFECT:
         return r->verb == V_EFFECTS && r->field[EFFECTS_VALUE] == place.index &&
