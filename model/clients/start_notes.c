@@ -249,6 +249,13 @@ struct worker_starts query_starts(struct sim *s, uint16_t process)
     return w;
 }
 
+uint16_t query_requested(struct sim *s, uint16_t client)
+{
+    const struct m *m = m_of(s);
+    const uint16_t call = m->clients[client].call;
+    return call == NONE16 ? NONE16 : m->calls[call].about;
+}
+
 bool query_has(struct sim *s, uint16_t client, uint16_t resource)
 {
     const struct m *m = m_of(s);

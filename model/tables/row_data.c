@@ -15,6 +15,7 @@
  */
 #include "model/tables/row_data.h"
 
+#include "model/program/graph.h"
 #include "model/tables/statement.h"
 
 enum value_kind { VALUE_OTHER, VALUE_TIME, VALUE_COUNT, VALUE_WORKER, VALUE_NONE, VALUE_TEXT, VALUE_CONSTANT };
@@ -370,4 +371,16 @@ bool step_only_keeps_lock_row(const struct model_plan *p, const struct instr *k)
     if (!step_writes_rows(k) || step_is_script(p, k) || p->tables[k->table].kind != TABLE_LOCK)
         return false;
     return !statement_writes_under_grant(p, k) || statement_only_notes_time(p, k);
+}
+
+uint64_t step_renews_rows(const struct model_plan *p, const struct instr *k)
+{
+    uint64_t renewed = 0;
+    for (const struct instr *part = k; part < step_parts_end(p, k); part++) {
+        if (part->op != OP_UPDATE || step_is_script(p, part) || p->tables[part->table].kind != TABLE_LOCK)
+            continue;
+        if (sets_grant(p, part) && !statement_claims(p, part) && !statement_gives_up(p, part))
+            renewed |= statement_rows(p, part);
+    }
+    return renewed;
 }

@@ -28,7 +28,7 @@ static struct text broken_words(const struct space *sp, rule_set rules)
 static struct text uncounted_words(const struct space *sp, struct uncounted seen)
 {
     if (seen.severity == SEVERITY_NOT_COMPARED)
-        return PHRASE("some runs violate a rule or repeat work, and are undecided: {}", WHY_NOT_COMPARED);
+        return PHRASE("some runs show signs of harm, and are undecided: {}", WHY_NOT_COMPARED);
     if (seen.severity == SEVERITY_HALF_DONE)
         return PHRASE("some runs leave work half done. This search does not count that; `--find whole-work` does");
     if (seen.severity == SEVERITY_NONE)

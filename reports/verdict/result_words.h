@@ -27,7 +27,9 @@ struct text result_excuse_note(const struct run *r);
 /* Offers the line `ignore PLACE`, if that would make this run right. Else it is empty. */
 struct text result_ignore_advice(const struct run *r);
 
-#define WHY_NOT_COMPARED \
-    "whether this is harm depends on the final data, which is compared only for up to five workers and a few restarts"
+#define WHY_NOT_COMPARED                                                                                       \
+    "whether this is harm depends on how the run ends, which is judged only for up to five workers and a few " \
+    "restarts, "                                                                                               \
+    "and only if no limit stops the run first"
 
 #endif

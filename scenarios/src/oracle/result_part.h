@@ -361,9 +361,9 @@ struct result_judge {
     struct result_scope scope;
     const struct flow *flow;
     uint16_t worker[RESULT_WORKERS_MAX]; /* the process of each worker */
+    uint8_t pinged;                      /* one bit for each worker that some step may ping */
     uint8_t *is_worker;                  /* by process */
     uint8_t *worked;                     /* by process; for two_leaders.c */
-    uint8_t pinged;                      /* one bit for each worker that some step may ping */
     uint8_t *step_kind;                  /* by instruction: a number shared by steps that write the same subjects */
     uint64_t *asks_of_step;              /* by instruction: see step_asks_for() */
     LIST(uint64_t) asks;                 /* the distinct sets of locks in asks_of_step */
@@ -374,6 +374,7 @@ struct result_judge {
     uint8_t *never_settles;              /* by subject: what probe_endless() has seen, as in probe.c */
     uint64_t endless;                    /* the components in which some place is LEFT_UNSETTLED */
     uint64_t uses_wall;                  /* the processes on whose machines the wall clock can affect a run */
+    uint64_t leader_locks;               /* see locks_of_leaders() */
     ns longest_jump;                     /* the largest jump of a wall clock among the case's faults */
     struct observer plain;               /* it plays runs without faults */
     struct observer settled, later;      /* the judged run once its result is final; a probe that continues either */
@@ -386,7 +387,6 @@ struct result_judge {
     uint8_t *says_ending;              /* by line of the file's rules: see says_how_a_run_ends() */
     uint8_t *dead_in_calm;             /* by job: it runs out of attempts even without faults */
     const struct references *finished; /* of all workers, each with one start. NULL: there is no failure_value */
-    uint64_t leader_locks;             /* see locks_of_leaders() */
     /* The calm run breaks an `always` line when played past `until`, so such lines cannot reject a reference run. */
     bool calm_breaks_line;
     bool keeps_all_references; /* keep even runs that break a rule: work.c asks only what gets done */

@@ -10,13 +10,14 @@
  * Example: leader a pauses, and b is elected. If a steps down at b's next heartbeat, all is well. If a never checks its
  * term again, and both still write in the second period, that is a split-brain.
  *
- * A worker that takes a lock, or a row of a lock table, and then loops for ever is a leader too. A semaphore may have
- * one leader for each permit. Workers that ask again in each round, and let each lease expire, only take turns.
+ * A worker that takes a lock and then loops for ever is a leader too. A semaphore may have one for each permit. Workers
+ * that ask again in each round, and let each lease expire, only take turns. A row of a lock table is often left to
+ * expire, so its holder leads only as long as it tries to renew the row.
  *
  * What must stay true:
  *  1. No grace period begins while a fault lasts in the leaders' component.
  *  2. Leaders that merely believe in their role are not reported: too many of them must also work.
- *  3. If the second period is cut short before too many have worked, the outcome is unknown.
+ *  3. If a limit or an error cuts the watch short before too many have worked, the outcome is unknown.
  *  4. Workers that take turns count as one leader together. They never excuse a leader that does not ask again.
  */
 #include "model/program/graph.h"
@@ -178,13 +179,14 @@ static bool loop_changes_data(const struct model_plan *p, uint32_t pc)
     return false;
 }
 
-/* What a process was seen to do: three kinds of work, any step in a loop that changes data, and a request. */
+/* What a process was seen to do: three kinds of work, any step in a loop that changes data, and two requests. */
 enum seen {
     SEEN_CHANGE = 1,    /* a step that changes data */
     SEEN_AS_HOLDER = 2, /* a step that the rules count as work under a lock, such as `work` or `effect` */
     SEEN_FOR_PEERS = 4, /* a step that matters to the other nodes, such as `send`, `decide` or a renewal */
     SEEN_IN_CHANGING_LOOP = 8,
-    SEEN_ASKING = 16 /* it has asked for the lock whose leaders are watched */
+    SEEN_ASKING = 16,  /* it has asked for the lock whose leaders are watched */
+    SEEN_RENEWING = 32 /* that lock is a row, and it has tried to renew it */
 };
 
 static void note_step(const struct model_plan *p, uint8_t *seen, uint32_t pc)
@@ -199,12 +201,27 @@ static void note_step(const struct model_plan *p, uint8_t *seen, uint32_t pc)
         *seen |= SEEN_IN_CHANGING_LOOP;
 }
 
-static void note_askers(const struct result_judge *j, const struct observer *copy, uint16_t lock, uint8_t *seen)
+/* If the step can renew any of several rows, its request tells which. That of a script does not. */
+static bool is_renewing_row(const struct model_plan *p, const struct observer *copy, uint16_t client, uint16_t row)
+{
+    const uint64_t rows = step_renews_rows(p, &p->code[copy->step[client]]);
+    if (!(rows >> row & 1))
+        return false;
+    return rows == UINT64_C(1) << row || query_requested(copy->r->sim, client) == row;
+}
+
+static void note_requests(const struct result_judge *j, const struct observer *copy, uint16_t lock, uint8_t *seen)
 {
     const struct model_plan *p = &j->c->model;
-    for (uint32_t client = 0; client < p->n_clients; client++)
-        if (copy->step[client] != NONE32 && j->asks_of_step[copy->step[client]] >> lock & 1)
+    for (uint16_t client = 0; client < (uint16_t)p->n_clients; client++) {
+        const uint32_t pc = copy->step[client];
+        if (pc == NONE32)
+            continue;
+        if (j->asks_of_step[pc] >> lock & 1)
             seen[process_of_client(p, client)] |= SEEN_ASKING;
+        if (is_renewing_row(p, copy, client, lock))
+            seen[process_of_client(p, client)] |= SEEN_RENEWING;
+    }
 }
 
 /* Plays a grace period, and fills `seen`, which is by process. copy->served gets the locks that were granted in that
@@ -215,9 +232,9 @@ static bool watch_work(const struct result_judge *j, struct observer *copy, uint
     const struct play_limit limit = limit_from_now(copy, grace_period(j->flow), QUIET_EVENTS);
     memset(seen, 0, p->sim->n_processes);
     copy->served = 0;
-    note_askers(j, copy, lock, seen);
+    note_requests(j, copy, lock, seen);
     while (observer_next(copy, limit)) {
-        note_askers(j, copy, lock, seen);
+        note_requests(j, copy, lock, seen);
         if (copy->done_by != NONE16)
             note_step(p, &seen[process_of_client(p, copy->done_by)], copy->done);
     }
@@ -261,6 +278,21 @@ static bool awaits_work(const struct model_plan *p, const struct observer *o, en
     return false;
 }
 
+static bool takes_turns(const struct observer *copy, uint8_t seen, uint16_t lock)
+{
+    const bool lock_was_granted = copy->served >> lock & 1;
+    return lock_was_granted && seen & SEEN_ASKING;
+}
+
+static bool all_leaders_take_turns(const struct model_plan *p, const struct observer *copy, const uint8_t *seen,
+                                   uint16_t lock)
+{
+    for (uint16_t process = 0; process < (uint16_t)p->sim->n_processes; process++)
+        if (leads(p, copy->r->sim, lock, process) && !takes_turns(copy, seen[process], lock))
+            return false;
+    return true;
+}
+
 /* Two of the leaders that work. */
 struct split_brain {
     uint16_t first;
@@ -271,7 +303,6 @@ static struct split_brain find_split_brain(const struct model_plan *p, const str
                                            uint16_t lock)
 {
     const enum seen work = work_of_leaders(p, copy, seen, lock);
-    const bool lock_was_granted = copy->served >> lock & 1;
     uint16_t first = NONE16;
     uint32_t at_work = 0;
     bool has_counted_turns = false;
@@ -279,10 +310,11 @@ static struct split_brain find_split_brain(const struct model_plan *p, const str
         const bool works = seen[process] & work || awaits_work(p, copy, work, process);
         if (!works || !leads(p, copy->r->sim, lock, process))
             continue;
-        const bool takes_turns = lock_was_granted && seen[process] & SEEN_ASKING;
-        if (takes_turns && has_counted_turns)
+        const bool only_takes_turns = takes_turns(copy, seen[process], lock);
+        const bool has_left_row = is_row(p, lock) && !only_takes_turns && !(seen[process] & SEEN_RENEWING);
+        if (has_left_row || (only_takes_turns && has_counted_turns))
             continue;
-        has_counted_turns |= takes_turns;
+        has_counted_turns |= only_takes_turns;
         if (first == NONE16)
             first = process;
         at_work++;
@@ -300,12 +332,14 @@ enum two_leaders two_leaders_probe(struct result_judge *j, struct observer *copy
     const struct model_plan *p = &j->c->model;
     const bool both_still_lead = two_leaders_persist(copy->r, lock, ALL_PROCESSES, play_observed, copy);
     if (!both_still_lead)
-        return TWO_LEADERS_NONE;
+        return copy->broken ? TWO_LEADERS_UNKNOWN : TWO_LEADERS_NONE;
 
     const bool has_watched_whole_period = watch_work(j, copy, lock, j->worked);
     const struct split_brain split = find_split_brain(p, copy, j->worked, lock);
-    if (split.surplus == NONE16)
-        return has_watched_whole_period ? TWO_LEADERS_NONE : TWO_LEADERS_UNKNOWN;
+    if (split.surplus == NONE16) {
+        const bool is_known = has_watched_whole_period || all_leaders_take_turns(p, copy, j->worked, lock);
+        return is_known ? TWO_LEADERS_NONE : TWO_LEADERS_UNKNOWN;
+    }
     *verdict = (struct result_verdict){
         .about = resource_name(p, lock),
         .asker = NONE16,

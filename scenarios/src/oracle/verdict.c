@@ -78,8 +78,10 @@ static void check_two_leaders(struct result_judge *j, struct sim *sim, struct re
         }
         is_unknown |= outcome == TWO_LEADERS_UNKNOWN;
     }
-    if (is_unknown)
+    if (is_unknown) {
         verdict->kind = unknown_future(j, verdict);
+        verdict->may_be_wrong = true;
+    }
 }
 
 static bool is_judged_effect(const struct subjects *subjects, name_id effect, uint64_t components)
@@ -161,6 +163,7 @@ static void judge_components_alone(struct result_judge *j, const struct judged_r
         } else if (alone.kind == RESULT_NOT_COMPARED && verdict->kind < RESULT_HALF_DONE) {
             verdict->kind = RESULT_NOT_COMPARED; /* what is unknown about a part is unknown about the whole */
             verdict->still_changes |= alone.still_changes;
+            verdict->may_be_wrong |= alone.may_be_wrong;
         }
     }
     j->subjects.hidden = 0;
@@ -237,7 +240,7 @@ static void guess_from_calm_result(const struct result_judge *j, struct sim *sim
 {
     const struct reference calm = {.result = j->calm};
     verdict->unproved = guess_excused_rules(j, sim);
-    verdict->may_be_wrong = something_happened_too_often(j, (struct reference_span){&calm, 1});
+    verdict->may_be_wrong |= something_happened_too_often(j, (struct reference_span){&calm, 1});
 }
 
 /* Steps 1 to 5. Returns false if the run has to settle first. The verdict is then RESULT_UNJUDGED. */
@@ -263,10 +266,12 @@ static bool try_to_judge(struct result_judge *j, struct sim *sim, bool has_settl
         if (j->looks_for_endings)
             find_other_ending(j, &run);
     } else if (verdict->kind == RESULT_NOT_COMPARED) {
-        if (ignores_rule(j, INV_RIGHT_RESULT))
+        if (ignores_rule(j, INV_RIGHT_RESULT)) {
             verdict->kind = RESULT_UNJUDGED;
-        else if (j->scope.workers > RESULT_WORKERS_MAX)
+            verdict->may_be_wrong = false;
+        } else if (j->scope.workers > RESULT_WORKERS_MAX) {
             guess_from_calm_result(j, sim, verdict);
+        }
     }
     return true;
 }

@@ -95,7 +95,9 @@ struct result_verdict {
     enum result_kind kind;
     rule_set excused;  /* see WITH_ONLY_RESULT: the rules that broke, but left the only result that is possible */
     rule_set unproved; /* the same for rules that may have done so, where there are too many starts to tell */
-    bool may_be_wrong; /* there are too many workers to compare, and a number exceeds that of the run without faults */
+    /* It is not compared, but has a sign of harm: there are too many workers and a number exceeds that of the run
+     * without faults, or two nodes still lead when a limit ends the watch for them. */
+    bool may_be_wrong;
     bool lacks_reference; /* it is not compared, because each reference run breaks a rule */
     bool still_changes;   /* it is not compared, because the run was played on and did not settle */
     ns settled_at; /* the run ended before its result was final, and this is the result at that time; 0: it did not */

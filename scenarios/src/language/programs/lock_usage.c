@@ -140,10 +140,10 @@ static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t 
         for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
             grows |= propagate(p, client, pc, before);
     }
-    uint64_t asked_for = 0, held_between_rounds = 0;
+    uint64_t kept = 0, held_between_rounds = 0;
     for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
         const struct instr *k = &p->code[pc];
-        asked_for |= step_asks_for(p, k);
+        kept |= k->op == OP_ACQUIRE ? step_asks_for(p, k) : step_renews_rows(p, k);
         if (closes_endless_loop_of_user(k))
             held_between_rounds |= before[pc].once;
         u.takes |= locks_taken(p, k);
@@ -160,7 +160,7 @@ static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t 
             u.at_stores |= held;
         }
     }
-    u.in_loops = held_between_rounds & asked_for; /* without jobs, and without the leadership of `lead` */
+    u.in_loops = held_between_rounds & kept;
     return u;
 }
 
