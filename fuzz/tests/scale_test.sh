@@ -41,8 +41,8 @@ fi
 name="a mutation looks at the queue once for each length, not for each fault"
 # Four times the points and four times the queue give 16. A look for each fault would give 64.
 grows 20 20 'w.t&: write s me' sim_due_times fuzz -n 40 -j 1 --strategy guided
-name="to see whether two nodes are alike, a search looks only at the links of these two"
-grows 40 10 'node n&;n&: write s me;may pause n&' alike_new exhaust --faults 0
+name="finding the nodes that are alike takes less than cubic time"
+grows 40 10 'node n&;n&: write s me;may pause n&' nodes_are_alike exhaust --faults 0
 name="a pause does not look at every fault that is still to come"
 grows 6 500 'at &s: pause w for 1ms' timer_rekey run -q
 name="a menu does not compare its faults pair by pair"
