@@ -29,7 +29,6 @@ struct text result_ignore_advice(const struct run *r);
 
 #define WHY_NOT_COMPARED                                                                                       \
     "whether this is harm depends on how the run ends, which is judged only for up to five workers and a few " \
-    "restarts, "                                                                                               \
-    "and only if no limit stops the run first"
+    "restarts, and only if no limit stops the run first"
 
 #endif
