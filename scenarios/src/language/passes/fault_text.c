@@ -40,9 +40,14 @@ static void say_name(struct said *s, name_id name)
     say(s, s->plan->names->text[name]);
 }
 
+/* The language has no word for a duration without end, or beyond NS_MAX. */
 static void say_duration(struct said *s, const char *before, ns duration)
 {
     char text[48];
+    if (duration > NS_MAX) {
+        s->unsayable = true;
+        return;
+    }
     duration_format(duration, text, sizeof text);
     say(s, before);
     say(s, text);
@@ -463,6 +468,7 @@ size_t date_text(ns at, char *out, size_t size)
 {
     struct said s = {.out = out, .size = size};
     say_duration(&s, "at ", at);
+    ASSERT(!s.unsayable);
     return s.n;
 }
 
