@@ -91,6 +91,12 @@ static struct text other_value(const struct model_plan *p, const struct result_v
                   pair.place.kind == PLACE_EFFECT, result_value_text(p, pair.place, pair.a));
 }
 
+struct text result_differences(const struct model_plan *p, const struct result_verdict *v)
+{
+    return PHRASE("[?if the run goes on until {:time}, ]{}[, although {}]", v->settled_at > 0, v->settled_at,
+                  difference(p, &v->differs), other_value(p, v));
+}
+
 /* "w1 holds A and wants B, and w2 holds B and wants A" */
 static struct text deadlock_text(const struct model_plan *p, const struct result_verdict *v)
 {
@@ -113,9 +119,7 @@ struct text result_sentence(const struct run *r)
     const struct model_plan *p = &r->c->model;
     switch (v->kind) {
     case RESULT_HALF_DONE:
-    case RESULT_WRONG:
-        return PHRASE("[?if the run goes on until {:time}, ]{}[, although {}]", v->settled_at > 0, v->settled_at,
-                      difference(p, &v->differs), other_value(p, v));
+    case RESULT_WRONG: return result_differences(p, v);
     case RESULT_LATE_EFFECT:
         return PHRASE("a worker did {} after its lock had gone to another, and that side effect has no key", p->sim,
                       text_value(v->about));

@@ -18,7 +18,9 @@ struct text result_value_text(const struct model_plan *p, struct result_place pl
 
 /* What is wrong or half done: `db/balance ends as 110, not 120`. Empty for any other verdict. */
 struct text result_sentence(const struct run *r);
-/* The same, with "the result is wrong" before it. */
+/* The same from a verdict that is RESULT_WRONG or RESULT_HALF_DONE. */
+struct text result_differences(const struct model_plan *p, const struct result_verdict *v);
+/* result_sentence(), with "the result is wrong" before it. */
 struct text result_note(const struct run *r);
 /* For a run whose broken rules are excused by its result (EXCUSE_ONLY_RESULT). That result may still differ from the
  * one without faults, because a worker that failed may be left out. The note then gives the difference. */

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: MIT
+ *
+ * question_words.h - the words of a *question*: something that only the user can decide. Every command shows it alike:
+ *
+ *     may a transfer stay half done?                                               asks
+ *     accounts/bob.balance ends as 100, not 110, although ...                      ending
+ *     If it may not, write what must be true. For example:                         no.words
+ *       at end: expect accounts/alice.balance + accounts/bob.balance = 200         no.line
+ *     If it may, add:                                                              yes.words
+ *       ignore rule whole-work                                                     yes.line
+ *
+ * This file has the two questions about how a run ended. Those about a whole design are in reports/check/.
+ */
+#ifndef FENCEPOST_REPORTS_QUESTION_WORDS_H
+#define FENCEPOST_REPORTS_QUESTION_WORDS_H
+
+#include "reports/text/text.h"
+#include "scenarios/src/runner/result.h"
+
+struct question_words {
+    struct text asks;   /* in lower case, with its question mark */
+    struct text ending; /* how its run ended, without a full stop; empty if it is about no run */
+    /* A line that Fencepost cannot derive is a form, with capitals for what the user fills in. */
+    struct answer_words {
+        struct text words; /* they end with a colon if there is a line */
+        struct text line;  /* for the scenario file; empty if no single line gives this answer */
+    } no, yes;
+};
+void question_words_free(struct question_words *q);
+
+/* v is RESULT_HALF_DONE. The judge, the verdict and the ending are all of the case c. */
+struct question_words half_done_question(const struct compiled *c, struct result_judge *j,
+                                         const struct result_verdict *v);
+/* For an ending that only a fault leads to. */
+struct question_words ending_question(const struct compiled *c, const struct result_judge *j,
+                                      const struct other_ending *ending);
+/* Both answers as whole lines, each after `indent`, for text_wrap(). */
+struct text question_answers(const struct question_words *q, const char *indent);
+
+/* `If it may not, write what must be true`, with this condition as its example, or with a form if that is empty. */
+struct answer_words requirement_answer(const char *if_not, struct text condition);
+/* `If it may, add:` and `ignore rule NAME`. */
+struct answer_words ignore_rule_answer(const char *if_so, const char *rule);
+/* `orders/a.number = 1 and orders/b.number = 1` */
+struct text ending_text(const struct model_plan *p, const struct other_ending *ending);
+/* The condition that x.place no longer has its first value, x.b. Empty if the language cannot say that. */
+struct text changed_condition(const struct model_plan *p, struct result_pair x);
+
+#endif
