@@ -20,7 +20,7 @@ jobs:
     steps:
       - name: Install git and the build tools
         run: apt-get update && apt-get install -y --no-install-recommends binutils ca-certificates git libc6-dev make
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       # The checkout belongs to the runner's user, and the container runs as root.
@@ -36,7 +36,7 @@ jobs:
         timeout-minutes: 40
       - name: Keep the logs
         if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: logs
           path: build/log
@@ -50,7 +50,7 @@ jobs:
       run:
         shell: bash # with pipefail
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - name: Replay, test and install with Apple's tools alone
@@ -69,7 +69,7 @@ jobs:
         run: make coverage report PLAYGROUND=no
       - name: Keep the logs
         if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: logs-macos
           path: build/log
@@ -82,7 +82,7 @@ jobs:
     outputs:
       parts: ${{ steps.list.outputs.parts }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - id: list
@@ -100,7 +100,7 @@ jobs:
     steps:
       - name: Install git and the build tools
         run: apt-get update && apt-get install -y --no-install-recommends binutils ca-certificates git libc6-dev make
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
           # The part `speed` builds the last release, so it needs the history.
@@ -117,7 +117,7 @@ jobs:
         timeout-minutes: 70
       - name: Keep the logs
         if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: logs-${{ matrix.part }}
           path: build/log

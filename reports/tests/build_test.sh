@@ -64,10 +64,45 @@ with_compiler "so does a clang that knows C23" 0 '__STDC_VERSION__ 202311L' '__G
 with_compiler "an older GCC is refused at once" 2 '__STDC_VERSION__ 202311L' '__GNUC__ 15'
 complains 'It needs GCC 16'
 with_compiler "so is a clang without C23" 2 '__STDC_VERSION__ 201710L' '__GNUC__ 4' '__clang__ 1'
-complains 'CC=clang-22'
+complains 'is older'
 name="a missing compiler is named"
 env -i PATH="$PATH" "$make" -C "$tree" -s BUILD="$work/versions" CC=no-such-cc "$work/versions/flags" >out 2>err
 complains "There is no compiler 'no-such-cc'"
+
+# chooses NAME WANTED COMPILER=VERSION... [-- VARIABLE=VALUE]: with only these compilers on the PATH, make takes WANTED.
+mkdir tools
+for tool in sh awk cat cmp find grep head mkdir sed tr uname xargs "$make"; do ln -s "$(command -v "$tool")" tools; done
+chooses() {
+    name=$1 wanted=$2
+    shift 2
+    rm -rf compilers chosen/flags asked && mkdir compilers
+    for compiler; do
+        shift
+        case $compiler in
+        --) break ;;
+        clang*=14) macros='__STDC_VERSION__ 201710L\n#define __clang__ 1' ;;
+        clang*) macros='__STDC_VERSION__ 202311L\n#define __clang__ 1' ;;
+        *) macros="__STDC_VERSION__ 202311L\\n#define __GNUC__ ${compiler#*=}" ;;
+        esac
+        printf '%s\n' '#!/bin/sh' "echo $compiler >>'$work/asked'" "printf '#define $macros\\n'" >"compilers/${compiler%=*}"
+        chmod +x "compilers/${compiler%=*}"
+    done
+    env -i PATH="$work/compilers:$work/tools" "$@" "${make##*/}" -C "$tree" -s BUILD="$work/chosen" "$work/chosen/flags" >out 2>err
+    got=$(sed 's| .*||; s|.*/||' chosen/flags 2>/dev/null)
+    if [ "${got:-none}" = "$wanted" ]; then good; else bad "it takes ${got:-none}"; fi
+}
+chooses "a cc that is new enough stays" cc cc=16 gcc-16=16 clang-22=22
+if [ "$(cat asked)" = cc=16 ]; then good; else bad "it starts $(xargs <asked)"; fi
+chooses "gcc-16 replaces an old cc" gcc-16 cc=12 gcc=12 gcc-16=16 clang-22=22
+silent
+chooses "so does clang-22" clang-22 cc=15 gcc=15 clang=18 clang-22=22
+chooses "and a plain clang that knows C23" clang cc=12 clang=22
+chooses "without one, make says how to install it" none cc=12 gcc=12 clang=14
+complains 'sudo apt-get install clang-22'
+chooses "also if there is no compiler at all" none
+complains 'sudo apt-get install clang-22'
+chooses "the user's CC is never replaced" none cc=12 clang-22=22 -- CC=cc
+complains 'Add CC=clang-22'
 
 # optimises FILE LEVEL [VARIABLE=VALUE]: the last -O on the file's command line is this one.
 optimises() {
