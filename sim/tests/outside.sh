@@ -97,7 +97,13 @@ same() { if diff -r "$1" "$2" >diff; then good; else bad "$1 and $2 differ: $(he
 nothing_half() { if [ -z "$(find . -name '*.part')" ]; then good; else bad "leaves $(find . -name '*.part')"; fi; }
 
 # released_library RELEASE: prints the scenarios of that release, each below a line `==> PATH`.
-released_library() { sh "$tree/scenarios/tests/released/rebuild.sh" "$1" scenarios; }
+released_library() { sh "$tree/scenarios/tests/released/rebuild.sh" "$1"; }
+
+# unpack_files FILE: writes the text below each line `==> PATH` to that path.
+unpack_files() {
+    sed -n 's|^==> \(.*\)/[^/]*$|\1|p' "$1" | sort -u | xargs mkdir -p
+    awk '/^==> / { close(file); file = $2; next } { print >file }' "$1"
+}
 
 # writers.fence, which several tests ask. Of its two cases `fenced` holds; `open` is broken by a pause of w1 that is longer
 # than its lease.

@@ -31,7 +31,7 @@ complains "$old"
 set -- $(tail -n 1 "$releases/releases.txt")
 name="JUDGE_VERSION is raised if a fact or an answer of $1 has changed"
 today=$(awk 'NR == 1 && $3 == "judge" { print $4 }' 1.shard)
-corrections=$(cat "$releases/$1/changes.txt" "$releases/$1/changed_answers.txt" | grep -c '^[^#]')
+corrections=$(cat "$releases/last/changes.txt" "$releases/last/changed_answers.txt" | grep -c '^[^#]')
 least=$2
 [ "$corrections" -eq 0 ] || least=$(($2 + 1))
 if [ "$today" -ge "$least" ]; then good; else bad "raise it to $least in scenarios/src/runner/judgement.h"; fi

@@ -215,6 +215,17 @@ holds again.shard ': isolate '
 check "the two shards merge" 1 fuzz --merge long-names.shard again.shard
 says 'range 0 400'
 
+take e6c233d3
+check "findings of e6c233d3 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
+says "$all"
+for file in findings/*.fence; do same "$file" "$released/$file"; done
+check "an unfinished search of e6c233d3 goes on" 0 \
+    fuzz writers.fence -j 1 -n 200 --json --find single-holder --find token-order --without effect-key --state unfinished
+says '"schedules":200,'
+shards_merge e6c233d3 'line before w1 writes ledger: pause w1 for 24.609s'
+check "an input of e6c233d3 names the same fault" 0 shrink writers.fence input --case open --as-is
+says 'before restore writes ledger: pause restore for 20s'
+
 # reword FILE: the same design with other comments, layout and title.
 reword() { sed_lines '1s/^/# A note.\n\n/; s/^scenario ".*"/scenario "Another title"/; s/^\(node .*\)/\1   # who works/' "$1" >noted.fence; }
 

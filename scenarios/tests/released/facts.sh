@@ -1,17 +1,11 @@
 #!/bin/sh
-# facts.sh RELEASE: prints what FENCEPOST does with the scenarios and command lines of that release, one fact a line.
+# facts.sh: prints what FENCEPOST does with the scenarios and command lines of the last release, one fact a line.
 . sim/tests/outside.sh
-released=$tree/scenarios/tests/released/$1
-export LC_ALL=C
+released=$tree/scenarios/tests/released
 
-unpack() {
-    sed -n 's|^==> \(.*\)/[^/]*$|\1|p' "$1" | sort -u | xargs mkdir -p
-    awk '/^==> / { close(file); file = $2; next } { print >file }' "$1"
-}
-sh "$released/../rebuild.sh" "$1" scenarios >scenarios.txt || exit 3
-unpack scenarios.txt
-[ ! -e "$released/programs.txt" ] || unpack "$released/programs.txt"
-sed -n 's/^==> //p' scenarios.txt >files
+released_library "$(awk 'END { print $1 }' "$released/releases.txt")" >scenarios.txt || exit 3
+unpack_files scenarios.txt
+unpack_files "$released/last/programs.txt"
 
 "$fencepost" run --json scenarios fuzz 2>err | awk -F '"' '{
     for (i = 2; i < NF; i++) {
@@ -24,25 +18,10 @@ sed -n 's/^==> //p' scenarios.txt >files
     }
 }'
 
-# Most files are the same in several releases. KNOWN_FACTS names a file that keeps their facts, each after the sum and
-# size of its text. The run above covers a file whose own text is the same, but whose protocol differs.
-known=${KNOWN_FACTS:-known}
-: >>"$known"
-xargs cksum <files >sums
-awk 'FILENAME != "sums" { seen[$1, $2, $4]; next } !(($1, $2, $3) in seen)' "$known" sums >unknown
-while read -r sum size file; do
-    case $file in
-    *.real)
-        "$fencepost" run --dry "$file" >out 2>err
-        echo "$sum $size status $file = $?"
-        continue
-        ;;
-    esac
+sed -n 's/^==> \(.*\.fence\)$/\1/p' scenarios.txt | while read -r file; do
     "$fencepost" run -q "$file" >out 2>err
-    echo "$sum $size status $file = $?"
-    echo "$sum $size text $file = $("$fencepost" run --format fence "$file" 2>err | cksum)"
-done <unknown >>"$known"
-awk 'FILENAME == "sums" { ours[$1, $2, $3]; next } ($1, $2, $4) in ours { sub(/^[0-9]+ [0-9]+ /, ""); print }' sums "$known"
+    echo "status $file = $?"
+done
 
 cp scenarios/seeds/f1-paused-leader.fence leader.fence
 sed 's/acquire/aquire/' leader.fence >wrong.fence
@@ -54,9 +33,9 @@ while read -r line; do
     sed -n "s|.*\"order\":\"\([0-9a-f]*\)\".*|order $line = \1|p" out
     [ "$1" != run ] || grep -o 'd1:[0-9a-f]*' out | awk -v line="$line" '{ print "digest", NR, "of", line, "=", $0 }'
     # Which safeguards a search needed depends on its samples.
-    awk -f "$released/../fields.awk" out | grep -v '^\.needed\.gates\.' | sort -u |
+    awk -f "$released/fields.awk" out | grep -v '^\.needed\.gates\.' | sort -u |
         sed "s|.*|field & of $line = present|"
-done <"$released/commands.txt"
+done <"$released/last/commands.txt"
 
 # A command need not be run with each of its options, but its help has to list them.
 for command in new check upgrade list run trace diff explain fuzz exhaust shrink gates growth situations report coverage bench; do

@@ -1,17 +1,15 @@
 #!/bin/sh
-# rebuild.sh RELEASE scenarios|facts: prints that text of the release, by applying the deltas of all releases up to it.
+# rebuild.sh RELEASE: prints the scenarios of that release, by applying the deltas of all releases up to it.
 #
 # A delta is the output of `diff -n`. `dLINE COUNT` deletes lines, and `aLINE COUNT` adds the next COUNT lines after LINE.
 # Both count the lines of the text before the delta.
 export LC_ALL=C
 cd "$(dirname "$0")" || exit 3
-release=$1 part=$2
-sums=$(awk -v release="$release" -v part="$part" '
-    $1 == release && part == "scenarios" { print $3, $4 }
-    $1 == release && part == "facts" { print $5, $6 }' releases.txt)
-[ -n "$sums" ] || { echo "rebuild.sh: releases.txt has no $part of $release" >&2 && exit 2; }
+release=$1
+sums=$(awk -v release="$release" '$1 == release { print $3, $4 }' releases.txt)
+[ -n "$sums" ] || { echo "rebuild.sh: releases.txt has no $release" >&2 && exit 2; }
 
-text=$(awk -v release="$release" -v part="$part" '
+text=$(awk -v release="$release" '
 function copy_up_to(last) { while (done < last) after[++n_after] = before[++done] }
 
 function apply(delta,    command, word, line, i) {
@@ -32,12 +30,12 @@ function apply(delta,    command, word, line, i) {
 }
 
 /^#/ { next }
-{ apply($1 "/" part ".delta") }
+{ apply($1 ".delta") }
 $1 == release { exit }
 END { for (i = 1; i <= n_before; i++) print before[i] }' releases.txt)
 
 if [ "$(printf '%s\n' "$text" | cksum | awk '{ print $1, $2 }')" != "$sums" ]; then
-    echo "rebuild.sh: the $part of $release do not have the checksum in releases.txt. Was a delta edited?" >&2
+    echo "rebuild.sh: the scenarios of $release do not have the checksum in releases.txt. Was a delta edited?" >&2
     exit 1
 fi
 printf '%s\n' "$text"
