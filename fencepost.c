@@ -327,12 +327,12 @@ static int take_only(struct options *o, const struct option_use *use)
 static int take_strict(struct options *o, const struct option_use *use)
 {
     const char *value = use->value;
-    o->strict = value == NULL || o->strict == STRICT_ALL ? STRICT_ALL : STRICT_HALF_DONE;
+    if (value == NULL)
+        o->strict = STRICT_ALL;
     o->must_be_safe |= value != NULL && strcmp(value, "safe") == 0;
-    if (value == NULL || strcmp(value, "half-done") == 0 || strcmp(value, "safe") == 0)
+    if (value == NULL || strcmp(value, "half-done") == 0 /* the default */ || strcmp(value, "safe") == 0)
         return STATUS_GOOD;
-    front_complain("--strict stands alone, or as --strict=half-done or --strict=safe, but it has the value '%.200s'",
-                   value);
+    front_complain("--strict stands alone, or as --strict=safe, but it has the value '%.200s'", value);
     return STATUS_WRONG;
 }
 
@@ -530,9 +530,8 @@ static const struct option_word options_table[] = {
     {"--fix", 0, "FILE", "write the scenario with the fix as a new case; the file must not exist yet", ON_CHECK,
      STRING(fix)},
     {"--strict", 0, NULL,
-     "fail for half-done work and for an overlap too; --strict=half-done: only for half-done work; --strict=safe: "
-     "unless the answer is a plain SAFE, whatever the case predicts",
-     ON_CHECK, .take = take_strict, .traits = OPTIONAL_VALUE},
+     "fail for an overlap too; --strict=safe: pass only SAFE, which is a proof, whatever the case predicts", ON_CHECK,
+     .take = take_strict, .traits = OPTIONAL_VALUE},
     {"--strict", 0, NULL,
      "also fail for harm, or for a false line of yours, that the case does not predict; exit with 4 if such a line, or "
      "a rule of --find, was never judged, or if a shard is missing",
@@ -761,7 +760,7 @@ static void help_status(struct text *t, unsigned bit)
             "line|]\n",
             bit == ON_RUN);
     else if (bit & ON_CHECK)
-        text_add(t, "  0  each design is safe or only half done, or breaks as a case predicts\n"
+        text_add(t, "  0  no harm was found and no question is open, or the case predicts harm\n"
                     "  1  a design is not safe, or --strict does not accept it\n");
     else if (bit & ON_UPGRADE)
         text_add(t,

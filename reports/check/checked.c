@@ -18,6 +18,7 @@
 #include "reports/search/answer.h"
 #include "reports/text/template.h"
 #include "reports/verdict/diagnosis_words.h"
+#include "scenarios/src/runner/passing.h"
 
 const struct row_words row_words[ROWS] = {
     [ROW_NONE] = {"none", "none", "a run with no fault at all", {"no", "fault"}},
@@ -136,14 +137,14 @@ static const struct harm_words leaders_words[] = {
 /* The verdicts, and the words of the table that harm_words[] does not have, each with its meaning. */
 static const char *const other_answer_words[][2] = {
     {"SAFE", "no single fault does harm, within the bounds of the search"},
-    {"NO HARM FOUND", "a reduced search has finished without harm, which is no proof"},
+    {"NO HARM FOUND", "a reduced or approximate search has finished without harm, which is no proof"},
     {"NOT SAFE", "some run does harm; the lines below the verdict show one"},
-    {"HALF DONE", "a fault can leave work unfinished, but does nothing worse"},
-    {"UNDECIDED", "no harm was found, but the design was not proved safe either; the answer says why"},
+    {"UNDECIDED", "no harm was found, but a question is open, or the search could not tell; the answer says which"},
     {"takeover", "another worker gets the lock or job of a failed holder; the cell has the longest wait for that"},
     {"no harm: split-brain", "the system chose two holders at once, but the data ends right"},
     {"safe", "this kind of fault does no harm"},
-    {"no harm found", "faults of this kind were tried at every step, but not in every round of a loop"},
+    {"no harm found",
+     "faults of this kind were tried at every step, but not in every round of a loop, or at every poll"},
     {"overlap", "an old holder still works after another has taken over, but does no harm"},
     {"no harm", "no run that was tried did harm; the cell also says how far the search got, or what else it saw"},
     {"half done", "a worker stops between two changes, and nobody finishes its work"},
@@ -346,6 +347,15 @@ static struct text sample_text(const struct check_cell *cell)
     return PHRASE("no harm in {#run|runs}", cell->sample.played);
 }
 
+/* The file's own faults are single runs, so a replay has tried all of them, unless they are random. */
+bool row_is_proved(const struct design *d, enum row row)
+{
+    const struct check_cell *cell = &d->cell[row];
+    if (row == ROW_OWN_FAULTS && !cell->sample.is_real)
+        return d->answer == NULL || caveats_count(&d->answer->caveats, CAVEAT_BIT(CAVEAT_RANDOM)) == 0;
+    return cell->kind != CELL_NO_HARM_SEEN && !cell_lacks_proof(d, cell);
+}
+
 struct text cell_text(const struct design *d, enum row row) { return cell_brief_text(d, row, CELLS_IN_FULL); }
 
 struct text cell_brief_text(const struct design *d, enum row row, enum brevity brevity)
@@ -370,11 +380,10 @@ struct text cell_brief_text(const struct design *d, enum row row, enum brevity b
     case CELL_NO_HARM_SEEN:
         if (row == ROW_SEVERAL)
             return PHRASE("no harm in {:grouped}", cell->sample.played);
-        /* The file's own faults are single runs, so a replay has tried all of them. */
-        return PHRASE("[?safe|no harm found]{}", row == ROW_OWN_FAULTS, only_text(cell));
-    case CELL_SAFE: return PHRASE("safe{}", only_text(cell));
+        [[fallthrough]];
+    case CELL_SAFE: return PHRASE("[?safe|no harm found]{}", row_is_proved(d, row), only_text(cell));
     case CELL_TWO_HOLDERS:
-        return PHRASE("[?no harm found: ]{}[?{}]", cell_is_reduced(cell), harmless_words(d, cell),
+        return PHRASE("[?no harm found: ]{}[?{}]", cell_lacks_proof(d, cell), harmless_words(d, cell),
                       brevity == CELLS_IN_FULL, only_text(cell));
     case CELL_HALF_DONE: return PHRASE("half done[?{}]", brevity == CELLS_IN_FULL, only_text(cell));
     case CELL_UNDECIDED: return PHRASE("undecided");
@@ -401,7 +410,7 @@ struct text cell_words(const struct design *d, enum row row)
         return PHRASE("[?it breaks without these|one fault is enough]", d->cell[ROW_NONE].kind == CELL_HARM);
     case CELL_NO_HARM_SEEN: return PHRASE("{}[? runs]", cell_text(d, row), row == ROW_SEVERAL);
     case CELL_TWO_HOLDERS:
-        return PHRASE("{}, [?no harm found|data safe]{}", harmless_words(d, cell), cell_is_reduced(cell),
+        return PHRASE("{}, [?no harm found|data safe]{}", harmless_words(d, cell), cell_lacks_proof(d, cell),
                       only_text(cell));
     case CELL_HARM: return harm_text(cell_harm_words(d, cell), cell, CELLS_IN_FULL);
     default: return cell_text(d, row);
@@ -503,23 +512,31 @@ static ns harmless_up_to(const struct design *d)
     return least >= d->cell[design_worst_row(d)].lengths.bound ? 0 : least;
 }
 
-static void add_safe_line(struct text *t, const struct checked *k, const struct check_cell *worst)
+static void add_safe_line(struct text *t, const struct checked *k, const struct check_cell *worst,
+                          const struct text *where)
 {
     bool partly = false, compared = true;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
         partly |= is_limited_by_may_lines(d);
         compared &= d->cell[ROW_NONE].design.compared;
     }
-    if (checked_verdict(k).kind == DESIGN_NO_HARM_FOUND) {
-        SAY(t, "NO HARM FOUND[ in '{}'][, if {}]. This is no proof: ",
-            k->n > 1 ? checked_design_title(k, k->shown) : (struct text){0}, doubts_text(&k->design[k->shown]));
-        SAY(t, "no single fault that was tried [?does harm|breaks a rule]", compared);
-    } else {
-        SAY(t, "SAFE[, if {}. Apart from that,|:] ", doubts_text(&k->design[k->shown]));
-        SAY(t, "no single fault[? that the `may` lines allow] [?does harm|breaks a rule]", partly, compared);
-    }
-    SAY(t, "[?, though there can be {}].{}", worst->kind == CELL_TWO_HOLDERS,
-        with_article(harmless_words(&k->design[k->shown], worst)), checked_unjudged_data(k));
+    const struct design *shown = &k->design[k->shown];
+    const bool has_proof = unproved_rows(shown) == 0 && !(design_doubts(shown) & DOUBTS_OF_APPROXIMATIONS);
+    if (checked_verdict(k).kind == DESIGN_NO_HARM_FOUND)
+        SAY(t, "NO HARM FOUND[ in '{}']. This is no proof: ",
+            k->n > 1 ? checked_design_title(k, k->shown) : (struct text){0});
+    else if (checked_asks(k))
+        SAY(t, "{} Apart from that, ", questions_headline(shown, where));
+    else
+        SAY(t, "SAFE: ");
+    if (has_proof && !design_is_unfinished(shown))
+        SAY(t, "no single fault[? that the `may` lines allow] ", partly);
+    else
+        SAY(t, "no single fault that was tried ");
+    SAY(t, "[?does harm|breaks a rule][?, though there can be {}]", compared, worst->kind == CELL_TWO_HOLDERS,
+        with_article(harmless_words(shown, worst)));
+    SAY(t, "[?, though work can stay half done, as the case predicts].[ But {}.]{}",
+        worst->kind == CELL_HALF_DONE && shown->predicts_half_done, limits_text(shown), checked_unjudged_data(k));
     const struct answer *a = k->design[k->shown].answer;
     SAY(t, "[? Some phases (start times) of the periodic nodes were skipped; a higher --work tries more.]",
         a != NULL && caveats_count(&a->caveats, CAVEAT_BIT(CAVEAT_PHASES_SKIPPED)) > 0);
@@ -567,6 +584,33 @@ static bool names_foreign_release(const struct design *d)
     return false;
 }
 
+struct text design_why_open(const struct design *d)
+{
+    if (design_gap(d) != GAP_NONE)
+        return checked_gap(d);
+    const bool has_only_limits = design_worst(d) < CELL_UNDECIDED && design_doubts(d) & DOUBTS_OF_LIMITS;
+    return has_only_limits ? limits_text(d) : requirements_open(d);
+}
+
+struct text half_done_story(const struct design *d)
+{
+    const struct design_verdict v = design_half_done(d);
+    return after_name(d, &v.cell,
+                      PHRASE("{} can leave work half done, and nobody finishes it", cause_of(v.row, &v.cell)));
+}
+
+bool checked_asks(const struct checked *k)
+{
+    const struct design *d = &k->design[k->shown];
+    return checked_verdict(k).kind == DESIGN_UNDECIDED && design_worst(d) < CELL_UNDECIDED && design_questions(d) != 0;
+}
+
+bool checked_shows_failure(const struct checked *k)
+{
+    const struct design *d = &k->design[k->shown];
+    return checked_verdict(k).fails || (design_worst(d) == CELL_HALF_DONE && d->predicts_half_done);
+}
+
 struct text checked_headline(const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
@@ -588,15 +632,10 @@ struct text checked_headline(const struct checked *k)
     else if (cell->kind == CELL_UNDECIDED)
         SAY(&t, "UNDECIDED: {}no harm [?from faults of up to {}|was found], but {}.", &where, harmless_up_to(d) > 0,
             length_text(harmless_up_to(d)), cell_why(k, d, cell));
-    else if (example.kind == DESIGN_UNDECIDED)
-        SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where,
-            design_gap(d) != GAP_NONE ? checked_gap(d) : requirements_open(d));
-    else if (example.kind == DESIGN_HALF_DONE)
-        SAY(&t, "HALF DONE: {}",
-            after_name(d, cell,
-                       PHRASE("{}{} can leave work half done, and nobody finishes it", &where, cause_of(row, cell))));
+    else if (example.kind == DESIGN_UNDECIDED && !checked_asks(k))
+        SAY(&t, "UNDECIDED: {}no harm was found, but {}.", &where, design_why_open(d));
     else
-        add_safe_line(&t, k, cell);
+        add_safe_line(&t, k, cell, &where);
     if (d->answer != NULL && d->answer->reached.mishaps & MISHAP_FOREIGN_RELEASE && !names_foreign_release(d) &&
         (cell->kind != CELL_HARM || cell->rule_bit != RULE_BIT(INV_OWNER_RELEASES)))
         SAY(&t, " A worker can [?also |]release the lock that another holds.", cell->kind == CELL_HARM);
@@ -626,7 +665,7 @@ struct text rows_of(const struct design *d, enum finding_kind kind)
 
 static bool is_safe_from_single_faults(const struct design *d)
 {
-    return design_worst_single(d) < CELL_HALF_DONE && reduced_rows(d) == 0;
+    return design_worst_single(d) < CELL_HALF_DONE && unproved_rows(d) == 0 && design_doubts(d) == 0;
 }
 
 struct text checked_choice(const struct checked *k)
@@ -636,8 +675,7 @@ struct text checked_choice(const struct checked *k)
     bool partly = false, two = false;
     for (uint32_t i = 0; i < k->n; i++) {
         n += is_safe_from_single_faults(&k->design[i]);
-        open += design_worst_single(&k->design[i]) == CELL_UNDECIDED ||
-                design_verdict(&k->design[i], STRICT_NOT).kind == DESIGN_NO_HARM_FOUND;
+        open += design_worst_single(&k->design[i]) != CELL_HARM && !is_safe_from_single_faults(&k->design[i]);
     }
     if (n == 0 || n == k->n)
         return PHRASE("[?No design is [?known to be ]safe under every single fault.]", n == 0 && k->n > 1, open > 0);
@@ -700,14 +738,23 @@ struct text fix_outcome(const struct checked *k)
 
 int design_status(const struct checked *k, uint32_t i)
 {
-    const struct design_verdict v = design_verdict(&k->design[i], k->o->strict);
+    const struct design *d = &k->design[i];
+    const struct design_verdict v = design_verdict(d, k->o->strict);
     if (v.kind == DESIGN_ERROR)
         return STATUS_WRONG;
-    if (v.fails)
-        return k->predicts_failure[i] && !k->o->must_be_safe ? STATUS_GOOD : STATUS_FAILED;
-    if (v.kind == DESIGN_UNDECIDED)
-        return STATUS_UNDONE;
-    return k->o->must_be_safe && v.kind != DESIGN_SAFE ? STATUS_FAILED : STATUS_GOOD;
+    /* --strict fails two holders unless the case expects a violation. --strict=safe accepts no prediction. */
+    const bool trusts_case = !k->o->must_be_safe;
+    const bool has_harm = v.kind == DESIGN_NOT_SAFE && design_worst(d) == CELL_HARM;
+    const bool fails_strictly = v.fails && !has_harm && !(trusts_case && k->predicts_failure[i]);
+    const enum standing standing = standing_of(
+        (struct case_facts){.has_harm = has_harm,
+                            .predicts_harm = trusts_case && k->predicts_harm[i],
+                            .fails_anyway = fails_strictly || (k->o->must_be_safe && v.kind == DESIGN_NO_HARM_FOUND),
+                            .has_question = design_questions(d) != 0,
+                            .is_unjudged = design_is_unfinished(d)});
+    if (standing == STANDING_FAILS)
+        return STATUS_FAILED;
+    return standing == STANDING_OPEN ? STATUS_UNDONE : STATUS_GOOD;
 }
 
 /* A design that is known to be unsafe counts for more than one that is undecided. */

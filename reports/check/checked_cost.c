@@ -298,7 +298,7 @@ struct text checked_reduction(const struct checked *k, const struct design *d)
 struct text checked_way_to_proof(const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
-    if (!CAN_REDUCE || checked_verdict(k).kind != DESIGN_NO_HARM_FOUND)
+    if (reduced_rows(d) == 0 || checked_verdict(k).kind != DESIGN_NO_HARM_FOUND)
         return (struct text){0};
     if (d->work_for_proof == 0)
         return PHRASE("the proof ended because {}; let it run longer", k->stopped != NULL ? k->stopped : "it failed");

@@ -12,17 +12,25 @@
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 
-/* Released programs read "safe" also for the samples and for the file's own faults. */
 static const char *const result_name[] = {[CELL_NO_HARM_SEEN] = "safe",       [CELL_ABSENT] = "absent",
                                           [CELL_SKIPPED] = "skipped",         [CELL_NOT_TRIED] = "not-tried",
                                           [CELL_TAKEOVER] = "measured",       [CELL_SAFE] = "safe",
                                           [CELL_TWO_HOLDERS] = "two-holders", [CELL_HALF_DONE] = "half-done",
                                           [CELL_UNDECIDED] = "undecided",     [CELL_HARM] = "harm"};
 
-/* "safe" and "two-holders" both promise that there is no harm, which a reduced search cannot. */
-static const char *result_of(enum finding_kind kind, bool is_reduced)
+/* "safe" and "two-holders" both promise that there is no harm, which a sample or an approximation cannot. */
+static const char *result_of(enum finding_kind kind, bool is_proved)
 {
-    return result_name[is_reduced && kind < CELL_HALF_DONE ? CELL_UNDECIDED : kind];
+    return !is_proved && cell_was_tried(kind) && kind < CELL_HALF_DONE ? "no-harm-found" : result_name[kind];
+}
+
+const char *design_result_name(const struct design *d)
+{
+    const enum finding_kind worst = design_worst(d);
+    const enum design_verdict_kind verdict = design_verdict(d, STRICT_NOT).kind;
+    if (verdict == DESIGN_UNDECIDED && worst != CELL_HALF_DONE)
+        return result_name[CELL_UNDECIDED];
+    return result_of(worst, verdict == DESIGN_SAFE);
 }
 
 static void json_lengths(struct text *t, const char *key, struct lengths lengths)
@@ -53,7 +61,7 @@ static void json_approximations(struct text *t, const struct search_reach *r)
 static void json_cell(struct text *t, const struct checked *k, const struct design *d, enum row row)
 {
     const struct check_cell *cell = &d->cell[row];
-    JSON_BEGIN(t, "row", row_words[row].id, "result", result_of(cell->kind, cell_is_reduced(cell)), "text",
+    JSON_BEGIN(t, "row", row_words[row].id, "result", result_of(cell->kind, row_is_proved(d, row)), "text",
                cell_text(d, row));
     if (cell_is_reduced(cell)) {
         text_key_bool(t, "reduced", true);
@@ -135,14 +143,54 @@ void checked_requirements_json(struct text *t, const struct design *d)
     text_char(t, ']');
 }
 
+static void json_one_answer(struct text *t, const char *key, struct answer_words *a)
+{
+    json_open(t, key, '{');
+    JSON_FIELDS(t, "text", &a->words, "line", a->line.n > 0 ? text_c(&a->line) : NULL);
+    text_char(t, '}');
+}
+
+static void json_question(struct text *t, const struct design *d, struct question *q)
+{
+    JSON_BEGIN(t, "text", &q->words.asks, "why", &q->words.ending);
+    json_one_answer(t, "forbid", &q->words.no);
+    json_one_answer(t, "accept", &q->words.yes);
+    if (q->has_run && q->run.own_faults)
+        JSON_FIELDS(t, "case", scenario_case_name(d->written, q->run.own_case));
+    if (q->has_run) {
+        json_open(t, "faults", '[');
+        for (uint32_t i = 0; i < q->run.n_lines; i++)
+            JSON_ITEMS(t, (const char *)q->run.line[i]);
+        text_char(t, ']');
+    }
+    text_char(t, '}');
+}
+
+/* `safe_if` has one text for each doubt, whether that is a question or not. */
+static void json_questions(struct text *t, const struct design *d)
+{
+    struct questions all = questions_of(d);
+    json_open(t, "questions", '[');
+    for (struct question *q = all.list.row; q < LIST_END(&all.list); q++)
+        json_question(t, d, q);
+    text_char(t, ']');
+    json_open(t, "safe_if", '[');
+    for (const struct question *q = all.list.row; q < LIST_END(&all.list); q++)
+        if (q->kind != QUESTION_HALF_DONE)
+            JSON_ITEMS(t, &q->words.asks);
+    for (uint32_t left = design_doubts(d) & DOUBTS_OF_APPROXIMATIONS; left != 0; left &= left - 1)
+        JSON_ITEMS(t, assumption_of(lowest_bit(left)));
+    if (design_doubts(d) & DOUBTS_OF_LIMITS)
+        JSON_ITEMS(t, limits_text(d));
+    text_char(t, ']');
+    t->failed |= all.arena.failed;
+    questions_free(&all);
+}
+
 static void json_answer(struct text *t, const struct design *d)
 {
     checked_requirements_json(t, d);
-    json_open(t, "safe_if", '[');
-    for (uint32_t i = 0; i < DOUBTS; i++)
-        if (design_doubts(d) >> i & 1)
-            JSON_ITEMS(t, doubt_text(d, i));
-    text_char(t, ']');
+    json_questions(t, d);
     json_approximations(t, &d->answer->reached);
     caveats_json(t, "caveats", &d->answer->caveats);
     if (d->answer->bugs != 0) {
@@ -169,9 +217,8 @@ static void json_answer(struct text *t, const struct design *d)
 
 static void json_cells(struct text *t, const struct checked *k, const struct design *d)
 {
-    JSON_FIELDS(t, "result", result_of(design_worst(d), reduced_rows(d) != 0), "severity",
-                severity_name[design_severity(d)]);
-    if (design_verdict(d, STRICT_NOT).kind == DESIGN_NO_HARM_FOUND)
+    JSON_FIELDS(t, "result", design_result_name(d), "severity", severity_name[design_severity(d)]);
+    if (design_worst(d) < CELL_HALF_DONE && reduced_rows(d) != 0)
         text_key_bool(t, "reduced", true);
     if (design_gap(d) != GAP_NONE)
         JSON_FIELDS(t, "why", checked_gap(d));
@@ -218,13 +265,20 @@ static void json_fix(struct text *t, const struct checked *k)
 
 void checked_json(struct text *t, const struct checked *k)
 {
+    static const char *const verdict_id[] = {[DESIGN_SAFE] = "safe",
+                                             [DESIGN_NO_HARM_FOUND] = "no-harm-found",
+                                             [DESIGN_UNDECIDED] = "undecided",
+                                             [DESIGN_NOT_SAFE] = "not-safe",
+                                             [DESIGN_ERROR] = "error"};
     text_char(t, '{');
     JSON_FIELDS(t, "file", k->l->file.path, "answer", checked_headline(k), "status", checked_status(k));
     json_open(t, "designs", '[');
     for (uint32_t i = 0; i < k->n; i++) {
         const struct design *d = &k->design[i];
         JSON_BEGIN(t, "name", &k->name[i], "case", scenario_case_name(d->written, d->case_index));
+        JSON_FIELDS(t, "verdict", verdict_id[design_verdict(d, k->o->strict).kind]);
         text_key_bool(t, "predicts_failure", k->predicts_failure[i]);
+        text_key_bool(t, "predicts_harm", k->predicts_harm[i]);
         failures_json(t, d);
         json_cells(t, k, d);
         if (d->answer != NULL)
@@ -277,17 +331,39 @@ static void add_requirements_point(struct test_points *points, const struct chec
     const struct design *d = &k->design[i];
     const struct check_cell *worst = &d->cell[design_worst_row(d)];
     int status = design_status(k, i);
+    const bool has_only_questions = status == STATUS_UNDONE && !design_is_unfinished(d);
     if (status == STATUS_GOOD || worst->kind >= CELL_UNDECIDED || cell_fails(k->o->strict, worst) ||
-        design_gap(d) != GAP_NONE)
+        design_gap(d) != GAP_NONE || has_only_questions)
         return;
     struct text test = PHRASE("{}: requirements", &k->name[i]);
-    struct text message = status == STATUS_FAILED ? PHRASE("it is safe only if {}", doubts_text(d))
-                                                  : requirements_open(d);
+    struct text message = status == STATUS_FAILED ? PHRASE("it is not proved safe") : design_why_open(d);
     test_points_add(points, &(struct test_point){k->l->file.path, text_c(&test),
                                                  status == STATUS_FAILED ? status : STATUS_WRONG, text_c(&message), "",
                                                  NULL, .severity = SEVERITY_NONE});
     text_done(&points->body, &test);
     text_done(&points->body, &message);
+}
+
+/* Adds a test with an error for each open question. */
+static void add_question_points(struct test_points *points, const struct checked *k, uint32_t i)
+{
+    const struct design *d = &k->design[i];
+    struct questions all = design_status(k, i) == STATUS_GOOD ? (struct questions){0} : questions_of(d);
+    for (struct question *q = all.list.row; q < LIST_END(&all.list); q++) {
+        struct question_words *w = &q->words;
+        struct text test = PHRASE("{}: {}", &k->name[i], &w->asks);
+        struct text detail = PHRASE("[{}\n][{}\n][  {}\n][{}\n][  {}\n]", &w->ending, &w->no.words, &w->no.line,
+                                    &w->yes.words, &w->yes.line);
+        struct text again = q->has_run ? cell_command(k, d, &q->run) : (struct text){0};
+        test_points_add(points, &(struct test_point){k->l->file.path, text_c(&test), STATUS_WRONG, text_c(&w->asks),
+                                                     text_c(&detail), again.n > 0 ? text_c(&again) : NULL,
+                                                     .severity = SEVERITY_NONE});
+        text_done(&points->body, &test);
+        text_done(&points->body, &detail);
+        text_done(&points->body, &again);
+    }
+    points->body.failed |= all.arena.failed;
+    questions_free(&all);
 }
 
 void checked_points(struct test_points *points, const struct checked *k)
@@ -296,8 +372,10 @@ void checked_points(struct test_points *points, const struct checked *k)
         for (uint32_t row = 0; !row_is_takeover(row); row++)
             if (cell_was_tried(k->design[i].cell[row].kind))
                 add_point(points, k, i, row);
-    for (uint32_t i = 0; i < k->n; i++)
+    for (uint32_t i = 0; i < k->n; i++) {
         add_requirements_point(points, k, i);
+        add_question_points(points, k, i);
+    }
     test_points_end_file(points, k->l->file.path);
 }
 

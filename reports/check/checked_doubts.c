@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: MIT
  *
- * checked_doubts.c - the conditions of the verdict "SAFE, if ...", and advice on how to settle each.
+ * checked_doubts.c - the words for each doubt: mostly a question, with a line for each answer.
  *
  * A doubt is an assumption, or a behaviour of which only the user knows whether it is acceptable. The user can forbid
  * the behaviour with a requirement, or confirm it with an `ignore rule` line:
  *
- *     doubt_text()      "charge" may happen again after a restart
- *     how_to_forbid()   If all starts serve one request, add the line `always: expect effect "charge" at most once`.
+ *     may "charge" happen again after a restart?
+ *     always: expect effect "charge" at most once
+ *     ignore rule one-request
  *
- * A new doubt needs a branch in doubt_text(). If it is below NAMED_DOUBTS, it also needs a branch in how_to_forbid()
- * and an entry in is_right[]. The last `return` of both functions is for DOUBT_DEADLOCK.
+ * A new doubt needs a case in question_of_doubt().
  *
  * "Calm" means fault-free; checked.h defines the other terms. The template syntax of SAY() and PHRASE() is in
  * reports/text/template.h.
@@ -43,64 +43,40 @@ static struct text repeats_text(const struct design *d)
         if (!result_repeat_is_doubtful(d->judge, i))
             continue;
         int64_t times = result_effects(result_without_faults(d->judge), subject.owner);
-        SAY(&t, "[?, and ]", t.n > 0);
+        SAY(&t, "[?, and ]may ", t.n > 0);
         if (subject.is_effect)
-            SAY(&t, "{:quoted} may happen [?{} times, and ]again after a restart", d->c->sim.names->text[subject.owner],
+            SAY(&t, "{:quoted} happen [?{} times, and ]again after a restart", d->c->sim.names->text[subject.owner],
                 times > 1, times);
         else
-            SAY(&t, "each start of a worker may change {:shown} again", (const char *)subject.text);
+            SAY(&t, "each start of a worker change {:shown} again", (const char *)subject.text);
     }
     return t;
 }
 
-static struct text entry_text(const struct model_plan *p, const struct result_entry *e)
-{
-    const struct text place = result_place_text(p, e->place), value = result_value_text(p, e->place, e->value);
-    const struct value key = {e->place.key, e->place.tag};
-    if (e->place.kind == PLACE_EFFECT)
-        return PHRASE("{:quoted} done {}[? for {}]", p->sim->names->text[e->place.index], value,
-                      e->place.tag != TAG_NONE, p->sim, key);
-    if (e->place.kind == PLACE_KEY || e->place.kind == PLACE_CELL)
-        return PHRASE("{} = {}", place, value);
-    if (e->place.kind == PLACE_JOB && e->value.v == RESULT_DEAD_JOB.v)
-        return PHRASE("{} out of attempts", place);
-    if (e->place.kind == PLACE_ROW || (e->place.kind == PLACE_JOB && e->place.tag != TAG_NONE))
-        return PHRASE("{} {}", place, value);
-    return PHRASE("{} in {}", value, place);
-}
-
-/* A condition on keys and cells that is true of this ending, and false of the run without faults. It may be empty. */
-static struct text condition_of_ending(const struct design *d, const struct other_ending *ending)
-{
-    const struct model_plan *p = &d->c->model;
-    struct text t = {0};
-    bool differs = false;
-    for (const struct result_entry *e = ending->entry; e < ending->entry + ending->n; e++) {
-        const struct result_pair x = {e->place, e->value, result_value(result_without_faults(d->judge), e->place)};
-        if ((e->place.kind != PLACE_KEY && e->place.kind != PLACE_CELL) || e->value.tag == TAG_NS)
-            continue;
-        differs |= result_pair_differs(&x);
-        SAY(&t, "[? and ]{} = [?none|{}]", t.n > 0, result_place_text(p, e->place), e->value.tag == TAG_NONE,
-            result_value_text(p, e->place, e->value));
-    }
-    return PHRASE("[?{}]", differs, t);
-}
-
-static struct text endings_text(const struct design *d)
+/* It asks about all endings. Its run and its line `at end` are about one of them. */
+static struct question_words question_of_endings(const struct design *d, const struct check_cell *run)
 {
     const struct endings *all = &d->answer->reached.endings;
     const struct model_plan *p = &d->c->model;
-    struct text t = PHRASE("a run may end");
-    for (uint32_t i = 0; i < all->n; i++) {
-        SAY(&t, "[?, or] with", i > 0);
-        for (uint32_t k = 0; k < all->ending[i].n; k++) {
-            const struct result_entry *e = &all->ending[i].entry[k];
-            SAY(&t, "[?[? and|,]] ", k > 0, k + 1 == all->ending[i].n);
-            SAY(&t, "{}", entry_text(p, e));
-        }
+    struct endings of_run = {0};
+    if (run != NULL) {
+        struct cell_run x = design_replay(d, run);
+        if (x.r != NULL)
+            result_add_ending(x.r->judge, x.r->sim, d->c->sim.names, &of_run);
+        cell_run_free(&x);
     }
-    SAY(&t, "[?, or in further ways]", all->more);
-    return t;
+    const struct other_ending *shown = of_run.n > 0 ? of_run.ending : all->ending;
+    struct question_words q = ending_question(d->c, d->judge, shown);
+    if (all->n == 1)
+        return q;
+    text_free(&q.asks);
+    text_free(&q.ending);
+    for (uint32_t i = 0; i < all->n; i++)
+        SAY(&q.asks, "[?may a run end|, or] with {}", i == 0, ending_text(p, &all->ending[i]));
+    SAY(&q.asks, "[?, or in further ways]?", all->more);
+    SAY(&q.ending, "no run without faults ends like that[?. This one ends with {}]", of_run.n > 0,
+        ending_text(p, shown));
+    return q;
 }
 
 static struct text work_text(const struct design *d, uint32_t subject)
@@ -112,18 +88,23 @@ static struct text work_text(const struct design *d, uint32_t subject)
 }
 
 /* Each entry of all->skipped is 1 + the index of a subject, and 0 ends the list. */
-static struct text skipped_text(const struct design *d, const struct endings *all)
+static struct text other_skipped_work(const struct design *d, const struct endings *all)
 {
     struct text others = {0};
     for (uint32_t i = 1; i < SKIPPED_SUBJECTS_MAX && all->skipped[i] != 0; i++)
         SAY(&others, "[?, and ][?{}|further work]", i > 1, i + 1 < SKIPPED_SUBJECTS_MAX,
             work_text(d, all->skipped[i] - 1));
+    return others;
+}
+
+static struct text skipped_text(const struct design *d, const struct endings *all)
+{
     return PHRASE("{} may be skipped for good[ (as may {})], by a worker that is turned away or ignores a failure",
-                  work_text(d, all->skipped[0] - 1), others);
+                  work_text(d, all->skipped[0] - 1), other_skipped_work(d, all));
 }
 
 /* `late` has bit i % 64 set for each subject i that happened late. */
-static struct text late_text(const struct design *d, uint64_t late)
+static struct text late_effects(const struct design *d, uint64_t late)
 {
     struct text names = {0};
     struct subject s;
@@ -132,10 +113,10 @@ static struct text late_text(const struct design *d, uint64_t late)
         if (s.is_effect && late >> i % 64 & 1)
             SAY(&names, "[? or ]{:quoted}", names.n > 0, d->c->sim.names->text[s.owner]);
     }
-    return PHRASE("{} may happen after its lock has gone to another worker", names);
+    return names;
 }
 
-static const char *assumption_of(enum doubt approximation)
+const char *assumption_of(enum doubt approximation)
 {
     return approximation == DOUBT_POLLS ? "the exact moment of a poll does not matter"
                                         : "it does not matter in which round of a loop a fault begins or ends";
@@ -181,7 +162,7 @@ struct text checked_approximations(const struct checked *k)
     struct text names = {0};
     uint32_t all = 0;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
-        const uint32_t in_verdict = d == shown && design_worst(d) < CELL_HALF_DONE ? design_doubts(d) : 0;
+        const uint32_t in_verdict = d == shown && design_worst(d) < CELL_UNDECIDED ? design_doubts(d) : 0;
         const uint32_t its = d->answer == NULL ? 0 : approximations_of(&d->answer->reached) & ~in_verdict;
         if (its == 0)
             continue;
@@ -204,7 +185,7 @@ struct text doubts_of_fix(const struct design *fixed)
         reached_join(&reached, &fixed->cell[row].search.reached);
     const uint32_t doubts = doubts_of_right_runs(fixed, &reached);
     if (doubts >> DOUBT_LATE & 1)
-        SAY(&t, "But {}.", late_text(fixed, reached.late));
+        SAY(&t, "But {} may happen after its lock has gone to another worker.", late_effects(fixed, reached.late));
     if (doubts >> DOUBT_SKIPPED & 1)
         SAY(&t, "[? And|But] {}.", t.n > 0, skipped_text(fixed, &reached.endings));
     if (lock_is_assumed(reached.left_out))
@@ -214,80 +195,14 @@ struct text doubts_of_fix(const struct design *fixed)
     return t;
 }
 
-static struct text undone_text(const struct design *d)
-{
-    struct text t = PHRASE("[a job of {} may stay open for ever, even without faults]",
-                           caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_NEVER_COMPLETED)));
-    SAY(&t, "[[?, and if ]every write of {} may be refused, even without faults]", t.n > 0,
-        caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_ALWAYS_REFUSED)));
-    return t;
-}
-
-static struct text undone_advice(const struct design *d)
-{
-    const struct caveat *c = d->answer->caveats.list.row;
-    while (caveat_table[c->kind].doubt != DOUBT_UNDONE)
-        c++;
-    return PHRASE("That work is never done, so it was not put to the test. `{fencepost} trace` shows why. If that is "
-                  "meant, confirm it with the line `ignore {:shown}`.",
-                  c->name);
-}
-
-struct text doubt_text(const struct design *d, enum doubt doubt)
-{
-    const struct model_plan *p = &d->c->model;
-    struct result_pair x;
-    if (doubt == DOUBT_ORDER && order_is_doubtful(d, &x))
-        return PHRASE("the order of the workers may decide between {} and {} for {}",
-                      result_value_text(p, x.place, x.a), result_value_text(p, x.place, x.b),
-                      result_place_text(p, x.place));
-    if (doubt == DOUBT_REPEATS)
-        return repeats_text(d);
-    if (doubt == DOUBT_ENDING)
-        return endings_text(d);
-    if (doubt == DOUBT_SKIPPED)
-        return skipped_text(d, &d->answer->reached.endings);
-    if (doubt == DOUBT_LATE)
-        return late_text(d, d->answer->reached.late);
-    if (doubt == DOUBT_UNLINKED)
-        return assumed_lock_text(p, d->answer->reached.left_out, "{writes} not under {lock}");
-    if (doubt == DOUBT_UNJUDGED)
-        return unjudged_text(d);
-    if (doubt == DOUBT_EXCUSED)
-        return PHRASE("the deadline of {} may be missed when a fault takes a server or the last worker away for good",
-                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_EXCUSED_DEADLINE)));
-    if (doubt == DOUBT_TOGETHER)
-        return PHRASE("the [?nodes start together|workers start when the file says]",
-                      d->answer->reached.needs_common_start);
-    if (doubt == DOUBT_ROLLING)
-        return PHRASE("the old process ends before the new one starts");
-    if (doubt == DOUBT_STARTS)
-        return PHRASE("no other start time of {} does harm",
-                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_OPEN_STARTS)));
-    if (doubt == DOUBT_UNDONE)
-        return undone_text(d);
-    if (doubt == DOUBT_POLLS || doubt == DOUBT_ROUNDS)
-        return PHRASE("{}", assumption_of(doubt));
-    if (doubt == DOUBT_RANDOM)
-        return PHRASE("the random faults of {} do no harm with other seeds either (`fuzz` tries those)",
-                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_RANDOM)));
-    if (doubt == DOUBT_OLD_TERM)
-        return PHRASE("no term that is older than the last 32 has two leaders");
-    if (doubt == DOUBT_MISREAD)
-        return PHRASE("{} is meant as its warning describes it",
-                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_MISREAD)));
-    if (doubt == DOUBT_ONE_RUN)
-        return PHRASE("{} (not judged) need not hold under faults",
-                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_OUTSIDE_RULE)));
-    return PHRASE("a transaction may fail in a deadlock, and not be tried again");
-}
-
-struct text doubts_text(const struct design *d)
+struct text limits_text(const struct design *d)
 {
     struct text t = {0};
-    for (uint32_t i = DOUBTS; i-- > 0;) /* backwards, to name the rarer doubts first */
-        if (design_doubts(d) >> i & 1)
-            SAY(&t, "[?, and if ]{}", t.n > 0, doubt_text(d, i));
+    if (design_doubts(d) >> DOUBT_STARTS & 1)
+        SAY(&t, "not all start times of {} could be decided. Raise --work, or let the workers poll less often",
+            caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_OPEN_STARTS)));
+    if (design_doubts(d) >> DOUBT_OLD_TERM & 1)
+        SAY(&t, "[?. Also, ]a term that is older than the last 32 was not checked for two leaders", t.n > 0);
     return t;
 }
 
@@ -351,47 +266,189 @@ static struct text line_against_repeats(const struct design *d)
                   result_place_text(&d->c->model, e->place), once.v > result_at_start(d->judge, e->place).v, once.v);
 }
 
-static struct text how_to_forbid(const struct design *d, enum doubt doubt)
+static struct answer_words words_only(const char *words) { return (struct answer_words){.words = PHRASE("{}", words)}; }
+
+static struct answer_words with_line(const char *words, struct text line)
 {
-    if (doubt == DOUBT_REPEATS)
-        return PHRASE("If all starts serve one request, add [the line `{}`|an `at end` line that limits it].",
-                      line_against_repeats(d));
-    if (doubt == DOUBT_ORDER)
-        return PHRASE("If only one of them is right, say so with a line `at end: expect ...`.");
-    if (doubt == DOUBT_SKIPPED)
-        return PHRASE(
-            "If that work must not be skipped, add [the line `at end: expect {}`|an `at end` line that says so].",
-            nothing_was_skipped(d));
-    if (doubt == DOUBT_LATE)
-        return PHRASE("No lease can stop a late side effect. If its order matters, the receiver must check a fencing "
-                      "token: model "
-                      "it as a `write` to a store.");
-    if (doubt == DOUBT_EXCUSED && d->answer->reached.mishaps & MISHAP_WORKERS_DIED)
-        return PHRASE("If the deadline must survive such errors, the workers must restart, or handle them.");
-    if (doubt == DOUBT_EXCUSED)
-        return PHRASE(
-            "If the deadline must survive the loss of a server, name that server in a line such as `may crash NAME`.");
-    if (doubt == DOUBT_TOGETHER && !d->answer->reached.needs_common_start)
-        return PHRASE(
-            "With `{:shown}`, the run violates {:shown}[? without any fault]. If that can happen, make one worker "
-            "wait for the other.",
-            (const char *)d->answer->reached.assumed_start.line,
-            judged_rule_name(d->c, lowest_bit(d->answer->reached.assumed_start.broken)),
-            !d->answer->reached.assumed_start.has_fault);
-    if (doubt == DOUBT_TOGETHER)
-        return PHRASE(
-            "With other start times, a rule breaks without any fault. `{fencepost} fuzz --strict` shows how.");
-    if (doubt == DOUBT_POLLS || doubt == DOUBT_ROUNDS)
-        return method_of(d, doubt);
-    if (doubt == DOUBT_ENDING)
-        return PHRASE("No run without faults ends like that. If it is wrong, forbid it with [the line `at end: expect "
-                      "not ({})`|an `at end` line], and `check` shows how it happens.",
-                      condition_of_ending(d, &d->answer->reached.endings.ending[0]));
-    if (doubt == DOUBT_ROLLING)
-        return PHRASE("A rolling update, which is the default in Kubernetes, runs both for a while. To check that, "
-                      "give {} a second node with the same program.",
-                      caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_DEPLOY_ORDER)));
-    return PHRASE("If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.");
+    return (struct answer_words){PHRASE("{}", words), line};
+}
+
+static struct question_words question_of_repeats(const struct design *d)
+{
+    const struct text line = line_against_repeats(d);
+    return (struct question_words){.asks = PHRASE("{}?", repeats_text(d)),
+                                   .no = line.n > 0 ? with_line("If all starts serve one request, add:", line)
+                                                    : requirement_answer("all starts serve one request", line)};
+}
+
+static struct question_words question_of_order(const struct design *d)
+{
+    const struct model_plan *p = &d->c->model;
+    struct result_pair x = {0};
+    (void)order_is_doubtful(d, &x);
+    const struct value written = result_value(result_without_faults(d->judge), x.place);
+    return (struct question_words){
+        .asks = PHRASE("may the order of the workers decide between {} and {} for {}?",
+                       result_value_text(p, x.place, x.a), result_value_text(p, x.place, x.b),
+                       result_place_text(p, x.place)),
+        .no = requirement_answer("only one of them is right", equality_condition(p, x.place, written))};
+}
+
+static struct question_words question_of_deadline(const struct design *d)
+{
+    struct question_words q = {
+        .asks = PHRASE("may the deadline of {} be missed when a fault takes a server or the last worker away for good?",
+                       caveats_subjects(&d->answer->caveats, CAVEAT_BIT(CAVEAT_EXCUSED_DEADLINE)))};
+    if (d->answer->reached.mishaps & MISHAP_WORKERS_DIED)
+        q.no = with_line("If the deadline must survive such errors, the workers must handle them, or restart, in this "
+                         "form:",
+                         PHRASE("node NAME restart after 1s"));
+    else
+        q.no = with_line("If the deadline must survive the loss of a server, name that server, in this form:",
+                         PHRASE("may crash NAME"));
+    return q;
+}
+
+static struct question_words question_of_starts(const struct design *d)
+{
+    const struct search_reach *reached = &d->answer->reached;
+    if (reached->needs_common_start)
+        return (struct question_words){
+            .asks = PHRASE("do the nodes always start together?"),
+            .ending = PHRASE("with other start times, a rule breaks without any fault. `{fencepost} fuzz` shows how"),
+            .no = with_line("If they need not, add such a start, in this form:", PHRASE("start NODE at TIME"))};
+    return (struct question_words){.asks = PHRASE("do the workers always start when the file says?"),
+                                   .ending = PHRASE("with `{:shown}`, the run violates {:shown}[? without any fault]",
+                                                    (const char *)reached->assumed_start.line,
+                                                    judged_rule_name(d->c, lowest_bit(reached->assumed_start.broken)),
+                                                    !reached->assumed_start.has_fault),
+                                   .no = words_only("If that can happen, make one worker wait for the other.")};
+}
+
+static struct question_words question_of_assumed_lock(const struct design *d)
+{
+    const struct model_plan *p = &d->c->model;
+    const struct assumed_lock lock = d->answer->reached.left_out;
+    struct question_words q = {
+        .asks = assumed_lock_text(p, lock, "is it true that {writes} under {lock}?"),
+        .ending = PHRASE("if so, an old holder overwrites newer data, but nothing in the file shows that"),
+        .no = with_line("If so, add this to the end of the write:", assumed_lock_text(p, lock, "{for}")),
+        .yes = with_line("If not, add this to the end of the write:", PHRASE("for none"))};
+    if (q.no.line.n == 0) {
+        text_free(&q.no.words);
+        q.no = words_only("If so, let that thread read a `my.` variable that the holder sets.");
+    }
+    return q;
+}
+
+static struct text subjects_of(const struct design *d, enum caveat_kind kind)
+{
+    return caveats_subjects(&d->answer->caveats, CAVEAT_BIT(kind));
+}
+
+/* The answer `yes` of a doubt below NAMED_DOUBTS is left to the caller. */
+static struct question_words question_of_doubt(const struct design *d, enum doubt doubt, const struct check_cell *run)
+{
+    const struct search_reach *reached = &d->answer->reached;
+    switch (doubt) {
+    case DOUBT_REPEATS: return question_of_repeats(d);
+    case DOUBT_ENDING: return question_of_endings(d, run);
+    case DOUBT_ORDER: return question_of_order(d);
+    case DOUBT_EXCUSED: return question_of_deadline(d);
+    case DOUBT_TOGETHER: return question_of_starts(d);
+    case DOUBT_UNLINKED: return question_of_assumed_lock(d);
+    case DOUBT_DEADLOCK:
+        return (struct question_words){
+            .asks = PHRASE("may a transaction fail in a deadlock, and not be tried again?"),
+            .no = words_only(
+                "If it must not fail, lock the rows in the same order everywhere, or put it into `retry`.")};
+    case DOUBT_SKIPPED:
+        return (struct question_words){
+            .asks = PHRASE("may {} be skipped for good[ (and {})]?", work_text(d, reached->endings.skipped[0] - 1),
+                           other_skipped_work(d, &reached->endings)),
+            .ending = PHRASE("a worker is turned away, or ignores a failure"),
+            .no = requirement_answer("that work must not be skipped", nothing_was_skipped(d))};
+    case DOUBT_LATE:
+        return (struct question_words){
+            .asks = PHRASE("may {} happen after its lock has gone to another worker?", late_effects(d, reached->late)),
+            .ending = PHRASE("no lease can stop a late side effect"),
+            .no = with_line("If its order matters, the receiver must check a fencing token. Model it in this form:",
+                            PHRASE("write STORE/KEY VALUE"))};
+    case DOUBT_ROLLING:
+        return (struct question_words){
+            .asks = PHRASE("does the old process always end before the new one starts?"),
+            .ending = PHRASE("a rolling update, which is the default in Kubernetes, runs both for a while"),
+            .no = {.words = PHRASE("If both can run, give {} a second node with the same program.",
+                                   subjects_of(d, CAVEAT_DEPLOY_ORDER))}};
+    case DOUBT_ONE_RUN:
+        return (struct question_words){
+            .asks = PHRASE("must {} (not judged) hold under faults?", subjects_of(d, CAVEAT_OUTSIDE_RULE)),
+            .no = with_line("If so, make it an `always`, `after` or `at end` line, and indent it below:",
+                            PHRASE("rule NAME \"what must hold\"")),
+            .yes = with_line("If it is only about the run of one case, begin it with:",
+                             PHRASE("\\[{}\\]", d->c->name))};
+    case DOUBT_MISREAD:
+        return (struct question_words){
+            .asks = PHRASE("is {} meant as its warning describes it?", subjects_of(d, CAVEAT_MISREAD)),
+            .no = words_only("Either way, rewrite the line so that the warning goes.")};
+    case DOUBT_RANDOM:
+        return (struct question_words){
+            .asks = PHRASE("must the random faults of {} do no harm with other seeds either?",
+                           subjects_of(d, CAVEAT_RANDOM)),
+            .ending = PHRASE("`check` plays one seed, and `fuzz` tries others"),
+            .no = with_line("If each such fault is to be searched, replace the line, in this form:",
+                            PHRASE("may FAULT")),
+            .yes = words_only("If they are only for `run` and `fuzz`, move them to a file of their own.")};
+    default: ASSERT(false); return (struct question_words){0};
+    }
+}
+
+/* Work that is never done, even without faults. */
+static struct question_words question_of_undone_work(const struct caveat *c)
+{
+    return (struct question_words){
+        .asks = PHRASE(c->kind == CAVEAT_NEVER_COMPLETED
+                           ? "may a job of {:shown} stay open for ever, even without faults?"
+                           : "may every write of {:shown} be refused, even without faults?",
+                       c->name),
+        .ending = PHRASE("that work is never done, so it was not put to the test"),
+        .no = {.words = PHRASE("If it may not, correct the program. `{fencepost} trace` shows why.")},
+        .yes = with_line("If that is meant, add:", PHRASE("ignore {:shown}", c->name))};
+}
+
+/* When the line `ignore rule NAME` is right. ending_question() has its own words. */
+static const char *const is_right[NAMED_DOUBTS] = {[DOUBT_REPEATS] = "each start is a request of its own",
+                                                   [DOUBT_DEADLOCK] = "it may fail",
+                                                   [DOUBT_ORDER] = "any order is fine",
+                                                   [DOUBT_SKIPPED] = "that work may be skipped",
+                                                   [DOUBT_LATE] = "a side effect may come late",
+                                                   [DOUBT_EXCUSED] = "it need not",
+                                                   [DOUBT_TOGETHER] = "they always start as in the file",
+                                                   [DOUBT_POLLS] = "the moment does not matter",
+                                                   [DOUBT_ROUNDS] = "the round does not matter",
+                                                   [DOUBT_ROLLING] = "the old process always ends first"};
+
+void add_questions_of_doubt(struct questions *all, const struct design *d, enum doubt doubt)
+{
+    const struct answer *a = d->answer;
+    if (doubt == DOUBT_UNJUDGED) {
+        for (const struct uncompared *u = a->unjudged.row; u < LIST_END(&a->unjudged); u++)
+            (void)questions_add(all, doubt, unjudged_question(d, u));
+        return;
+    }
+    if (doubt == DOUBT_UNDONE) {
+        for (const struct caveat *c = a->caveats.list.row; c < LIST_END(&a->caveats.list); c++)
+            if (caveat_table[c->kind].doubt == DOUBT_UNDONE)
+                (void)questions_add(all, doubt, question_of_undone_work(c));
+        return;
+    }
+    struct check_cell run = {0};
+    const bool has_run = find_doubt_example(d, doubt, &run);
+    struct question *q = questions_add(all, doubt, question_of_doubt(d, doubt, has_run ? &run : NULL));
+    q->has_run = has_run;
+    q->run = run;
+    if (doubt < NAMED_DOUBTS && is_right[doubt] != NULL)
+        q->words.yes = ignore_rule_answer(is_right[doubt], doubt_rule_name[doubt]);
 }
 
 bool line_was_overdue(const struct design *d, uint32_t line)
@@ -406,17 +463,6 @@ bool line_was_overdue(const struct design *d, uint32_t line)
 
 void doubts_advice(struct text *t, const struct checked *k, line_fn each)
 {
-    static const char *const is_right[NAMED_DOUBTS] = {[DOUBT_REPEATS] = "each start is a request of its own",
-                                                       [DOUBT_ENDING] = "it is proper",
-                                                       [DOUBT_DEADLOCK] = "it may fail",
-                                                       [DOUBT_ORDER] = "any order is fine",
-                                                       [DOUBT_SKIPPED] = "that work may be skipped",
-                                                       [DOUBT_LATE] = "a side effect may come late",
-                                                       [DOUBT_EXCUSED] = "it need not",
-                                                       [DOUBT_TOGETHER] = "they always start as in the file",
-                                                       [DOUBT_POLLS] = "the moment does not matter",
-                                                       [DOUBT_ROUNDS] = "the round does not matter",
-                                                       [DOUBT_ROLLING] = "the old process always ends first"};
     const struct design *d = &k->design[k->shown];
     struct subject repeated;
     if (repeats_by_timing(d, &repeated) > 0)
@@ -424,14 +470,12 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
              PHRASE("If all starts serve one request, add the line `always: expect effect {:quoted} at most [?once|{} "
                     "times]`.",
                     d->c->sim.names->text[repeated.owner], calm_count(d, &repeated) == 1, calm_count(d, &repeated)));
-    if (design_worst(d) >= CELL_HALF_DONE) {
-        each(t, k,
-             PHRASE("[[?No other harm was found|At best, the answer will be: SAFE], if {}.]",
-                    design_worst(d) != CELL_UNDECIDED, doubts_text(d)));
-        if (design_worst(d) != CELL_HARM || k->o->verbose)
-            each(t, k, caveats_sentence(d, ALL_CAVEATS));
+    if (design_worst(d) == CELL_UNDECIDED || (design_worst(d) == CELL_HARM && k->o->verbose))
+        each(t, k, caveats_sentence(d, ALL_CAVEATS));
+    if (design_worst(d) == CELL_UNDECIDED)
+        each(t, k, PHRASE("[Also, {}.]", limits_text(d)));
+    if (design_worst(d) >= CELL_UNDECIDED)
         return;
-    }
     if (d->answer != NULL && d->answer->never_threw != 0)
         each(t, k,
              PHRASE("The `work` in line {} never threw an exception, so its handler was not tested. To try that, add "
@@ -440,25 +484,11 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
     for (uint32_t line = 1; d->answer != NULL && line <= FILE_LINES_MAX; line++)
         if (line_was_overdue(d, line))
             each(t, k, PHRASE("In some runs, {}.", overdue_text(&d->c->model, line, 0)));
-    if (design_doubts(d) >> DOUBT_STARTS & 1)
-        each(
-            t, k,
-            PHRASE("Not all of those start times could be decided. Raise --work, or let the workers poll less often."));
-    if (design_doubts(d) >> DOUBT_UNDONE & 1)
-        each(t, k, undone_advice(d));
-    if (design_doubts(d) >> DOUBT_ONE_RUN & 1)
+    for (uint32_t left = design_doubts(d) & DOUBTS_OF_APPROXIMATIONS; left != 0; left &= left - 1) {
+        const enum doubt approximation = lowest_bit(left);
+        each(t, k, method_of(d, approximation));
         each(t, k,
-             PHRASE("To have a line judged, indent it below `rule NAME \"what must hold\"`, as an `always`, `after` or "
-                    "`at end` line. "
-                    "If a line is only about the run of one case, begin it with `\\[{}\\]`.",
-                    d->c->name));
-    unjudged_advice(t, k, each);
-    if (design_doubts(d) >> DOUBT_UNLINKED & 1)
-        each(t, k, assumed_lock_text(&d->c->model, d->answer->reached.left_out, "An " LEFT_OUT_WORDS "."));
-    for (uint32_t i = 0; i < NAMED_DOUBTS; i++) {
-        if (!(design_doubts(d) >> i & 1))
-            continue;
-        each(t, k, how_to_forbid(d, i));
-        each(t, k, PHRASE("If {}, confirm that with the line `ignore rule {}`.", is_right[i], doubt_rule_name[i]));
+             PHRASE("If {}, confirm that with the line `ignore rule {}`.", is_right[approximation],
+                    doubt_rule_name[approximation]));
     }
 }

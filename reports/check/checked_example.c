@@ -95,7 +95,7 @@ static void add_events(struct text *t, const struct checked *k, const struct des
     const uint32_t rule = rule_shown(cell, x), faults = key_events_of_faults(x->r, event, FAULTS_SHOWN);
     const bool shows_release = cell->kind == CELL_TWO_HOLDERS && cell->rule_bit == 0;
     uint32_t n = faults + (shows_release ? events_of_foreign_release(x->r, event + faults) : 0);
-    const bool shows_violation = n == faults;
+    const bool shows_violation = n == faults && cell->kind != CELL_ABSENT; /* the run of a doubt has no kind */
     if (shows_violation)
         n += key_events_of(x->r, rule, event + faults);
     uint32_t records, told = faults;

@@ -193,7 +193,7 @@ static const struct named_failure *first_with_advice(const struct design *d)
 static uint32_t harmless_design(const struct checked *k)
 {
     for (uint32_t i = k->n; i-- > 0;)
-        if (design_worst(&k->design[i]) < CELL_HALF_DONE && reduced_rows(&k->design[i]) == 0 && k->o->vary == NULL)
+        if (design_worst(&k->design[i]) < CELL_HALF_DONE && unproved_rows(&k->design[i]) == 0 && k->o->vary == NULL)
             return i;
     return NONE32;
 }

@@ -39,11 +39,12 @@ static struct text shown_cell(const struct design *d, enum row row, enum brevity
     if (in_full && cell->kind == CELL_UNDECIDED && proved > 0 && proved < cell->lengths.bound)
         return PHRASE("undecided (no harm up to {})", length_text(proved));
     /* Capitals alone would not tell HALF DONE from `half done`, nor SPLIT-BRAIN from `split-brain`. */
-    return PHRASE(
-        "[?no harm: ][?harm: ]{}[? with {}]",
-        cell->kind == CELL_TWO_HOLDERS && !cell->sample.is_real && !cell_is_overlap(d, cell) && !cell_is_reduced(cell),
-        cell->kind == CELL_HARM && cell->rule_bit == RULE_BIT(INV_WHOLE_WORK), cell_brief_text(d, row, brevity),
-        in_full && row == ROW_NONE && cell->kind == CELL_HARM, faultless_title(cell));
+    return PHRASE("[?no harm: ][?harm: ]{}[? with {}]",
+                  cell->kind == CELL_TWO_HOLDERS && !cell->sample.is_real && !cell_is_overlap(d, cell) &&
+                      !cell_lacks_proof(d, cell),
+                  cell->kind == CELL_HARM && cell->rule_bit == RULE_BIT(INV_WHOLE_WORK),
+                  cell_brief_text(d, row, brevity), in_full && row == ROW_NONE && cell->kind == CELL_HARM,
+                  faultless_title(cell));
 }
 
 /* The longest fault of a row. It can differ between designs. Merged rows show the shortest of theirs. */
@@ -131,7 +132,7 @@ static bool is_safe_everywhere(const struct checked *k, enum row row)
 {
     for (const struct design *d = k->design; d < k->design + k->n; d++)
         if (!cell_has_no_finding(d->cell[row].kind) || cell_is_narrow(&d->cell[row]) || d->cell[row].sample.is_real ||
-            cell_is_reduced(&d->cell[row]) || cell_is_redundant(d, row))
+            !row_is_proved(d, row) || cell_is_redundant(d, row))
             return false;
     return true;
 }

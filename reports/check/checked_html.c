@@ -30,7 +30,7 @@ const struct cell_look cell_looks[] = {
  * look safe. */
 enum finding_kind cell_shown_as(const struct design *d, enum row row)
 {
-    if (cell_is_reduced(&d->cell[row]) && d->cell[row].kind == CELL_NO_HARM_SEEN)
+    if (cell_lacks_proof(d, &d->cell[row]) && cell_has_no_finding(d->cell[row].kind))
         return CELL_UNDECIDED;
     return d->cell[row].kind == CELL_SKIPPED && row != ROW_SEVERAL ? CELL_HARM : d->cell[row].kind;
 }
@@ -202,7 +202,7 @@ void checked_requirements_html(struct text *t, const struct design *d)
                 "</span></li>\n",
                 r->state == REQUIREMENT_BROKEN, r->state == REQUIREMENT_HOLDS, requirement_word(d, r),
                 requirement_text(d, r), r->source == SOURCE_ASSUMED, requirement_cause(d, r));
-    SAY(t, "[<li><b class=\"open\">accepted</b> <span>{:html}</span></li>\n]</ul>\n", doubts_text(d));
+    SAY(t, "[<li><b class=\"open\">question</b> <span>{:html}</span></li>\n]</ul>\n", questions_text(d));
 }
 
 void checked_legend_html(struct text *t, const struct checked *k, bool with_notes)
@@ -223,6 +223,7 @@ void checked_legend_html(struct text *t, const struct checked *k, bool with_note
         SAY(t, "<li>Line {}: {:html}</li>\n", warnings->row[i].line, (const char *)warnings->row[i].text);
     if (with_notes) {
         checked_remarks(t, k, &k->design[k->shown], checked_items_html);
+        checked_questions(t, k, checked_items_html);
         doubts_advice(t, k, checked_items_html);
         checked_notes(t, k, checked_items_html);
     }

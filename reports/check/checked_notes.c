@@ -95,10 +95,8 @@ static void explain_cells(const struct checked *k, uint32_t whys, enum brevity b
     SAY(&note[NOTE_TWO_HOLDERS],
         "[?[? ]two writers: a write replaces a value that its sender has not seen. The final data is right.]", writers,
         holders || leaders || split);
-    SAY(&note[NOTE_HALF_DONE],
-        "[?half done: a worker stops between two changes, and nobody finishes its work.[? `--strict=half-done` fails "
-        "for it.] `ignore rule whole-work` accepts it.]",
-        half, k->o->strict == STRICT_NOT);
+    SAY(&note[NOTE_HALF_DONE], "[?half done: a worker stops between two changes, and nobody finishes its work.]",
+        half && !(checked_asks(k) && design_questions(&k->design[k->shown]) >> QUESTION_HALF_DONE & 1));
 }
 
 static struct text nodes_with_stated_start(const struct design *d)
@@ -168,7 +166,7 @@ static struct text unfinished_work_text(const struct design *d, enum fault_kind 
 void checked_remarks(struct text *t, const struct checked *k, const struct design *d, line_fn each)
 {
     each(t, k, checked_reduction(k, d));
-    if (d->answer == NULL || design_worst(d) >= CELL_HALF_DONE)
+    if (d->answer == NULL || design_worst(d) >= CELL_UNDECIDED)
         return;
     each(t, k, untested_handler_text(d, FAULT_DEPLOY));
     if (d->answer->never_threw == 0) /* else doubts_advice() names that `work` */

@@ -90,7 +90,7 @@ static bool loops_without_deadline(const struct model_plan *p)
     return false;
 }
 
-/* Whether the condition after "SAFE, if" already names this subject. */
+/* Whether a question already names this subject. */
 static bool is_doubted(const struct design *d, uint32_t subject)
 {
     for (uint32_t i = 0; i < d->answer->unjudged.n; i++)

@@ -1,13 +1,12 @@
 /* SPDX-License-Identifier: MIT
  *
- * checked_unjudged.c - words and advice for the writes and side effects that no requirement covers (DOUBT_UNJUDGED).
+ * checked_unjudged.c - the question about a write or side effect that no requirement covers (DOUBT_UNJUDGED).
  *
- * The verdict is then conditional. For the first ADVISED_MAX subjects, the advice offers a scenario line that checks
- * the subject, and a line that waives it:
+ * Each such subject has a question of its own, with a scenario line that checks the subject, and one that waives it:
  *
- *     SAFE, if nothing relies on whether "mail" happens. ...
- *     To judge ..., add the line `at end: expect effect "mail" at least once`.
- *     If it does not matter, confirm that with the line `ignore ...`.
+ *     does it matter whether "mail" happens?
+ *     at end: expect effect "mail" at least once
+ *     ignore "mail"
  *
  * A "condition" here is an expression in the scenario language, which the user pastes after `expect`. It is empty if
  * none is known. checked.h defines the other terms. The template syntax of SAY() and PHRASE() is in
@@ -19,60 +18,31 @@
 #include "reports/text/template.h"
 #include "reports/verdict/result_words.h"
 
-#define ADVISED_MAX 3
-
 /* Whether a requirement limits the values of data that never stops changing, but does not demand that it goes on. */
 static bool lacks_only_progress(const struct uncompared *u, const struct subject *s)
 {
     return s->stated && !s->is_effect && s->left_out == LEFT_UNSETTLED && u->kind == UNCOMPARED_STEP && !u->may_repeat;
 }
 
-struct text unjudged_text(const struct design *d)
+static struct text what_is_asked(const struct design *d, const struct uncompared *u, const struct subject *s)
 {
-    const struct answer *a = d->answer;
-    struct text t = {0};
-    struct subject s;
-    if (a->unjudged.n == 1) {
-        result_subject(d->judge, a->unjudged.row->subject, &s);
-        if (lacks_only_progress(a->unjudged.row, &s))
-            return PHRASE("writes of {:shown} may be missing", (const char *)s.text);
-    }
-    for (uint32_t i = 0; i < a->unjudged.n; i++) {
-        const struct uncompared *u = &a->unjudged.row[i];
-        result_subject(d->judge, u->subject, &s);
-        SAY(&t, "[?nothing relies on |[?, or |, ]]", i == 0, i + 1 == a->unjudged.n);
-        if (u->kind == UNCOMPARED_JOB_END || u->kind == UNCOMPARED_EXPIRES) {
-            SAY(&t, "[?which of its `done` values|what] {:shown} [?ends with|holds until its row expires]",
-                u->kind == UNCOMPARED_JOB_END, (const char *)s.text, u->kind == UNCOMPARED_JOB_END);
-            continue;
-        }
-        SAY(&t, "[?[?whether and ]how often|whether] ", u->may_repeat, u->one_may_be_missing);
-        if (s.is_effect)
-            SAY(&t, "{:quoted} happens", d->c->sim.names->text[s.owner]);
-        else
-            SAY(&t, "{:shown} is written", (const char *)s.text);
-        SAY(&t, "[? every time]", !u->may_repeat && !u->may_be_missing);
-    }
-    return t;
-}
-
-/* The condition that a place has changed. x.b is its value at the start. */
-static struct text has_changed(const struct model_plan *p, struct result_pair x)
-{
-    if (x.place.kind == PLACE_EFFECT)
-        return PHRASE("effect {:quoted} at least once", p->sim->names->text[x.place.index]);
-    if (x.place.kind == PLACE_ROWS || x.place.kind == PLACE_COUNT)
-        return PHRASE("(count {}) != {}", result_place_text(p, x.place), x.b.v);
-    if (x.place.kind == PLACE_KEY || x.place.kind == PLACE_CELL)
-        return PHRASE("{} != [?none|{}]", result_place_text(p, x.place), x.b.tag == TAG_NONE,
-                      result_value_text(p, x.place, x.b));
-    return (struct text){0};
+    const char *name = s->text;
+    if (lacks_only_progress(u, s))
+        return PHRASE("may writes of {:shown} be missing?", name);
+    if (u->kind == UNCOMPARED_JOB_END)
+        return PHRASE("does it matter which of its `done` values {:shown} ends with?", name);
+    if (u->kind == UNCOMPARED_EXPIRES)
+        return PHRASE("does it matter what {:shown} holds until its row expires?", name);
+    return PHRASE("does it matter [?[?whether and ]how often|whether] [?{:quoted} happens|{:shown} is written][? every "
+                  "time]?",
+                  u->may_repeat, u->one_may_be_missing, s->is_effect, d->c->sim.names->text[s->owner], name,
+                  !u->may_repeat && !u->may_be_missing);
 }
 
 static struct text subject_has_changed(const struct design *d, uint32_t subject)
 {
     const struct subject_change change = result_change_of(d->judge, subject);
-    return change.n == 0 ? (struct text){0} : has_changed(&d->c->model, change.first);
+    return change.n == 0 ? (struct text){0} : changed_condition(&d->c->model, change.first);
 }
 
 struct value value_in_result(const struct result *r, struct result_place place)
@@ -124,21 +94,19 @@ static struct text work_was_done(const struct design *d)
 
 /* Advice for a subject that only changes after a fault. We guess that it should change exactly if the normal work
  * was not done, and offer that only as an example. */
-static struct text advice_for_fault(const struct design *d, const struct uncompared *u, const struct subject *s)
+static struct answer_words advice_for_fault(const struct design *d, const struct uncompared *u, const struct subject *s)
 {
     const struct model_plan *p = &d->c->model;
     struct text happened = {0};
     if (s->is_effect || u->subject < p->n_registers) {
         const struct result_place place = {.kind = s->is_effect ? PLACE_EFFECT : PLACE_KEY,
                                            .index = s->is_effect ? s->owner : (uint16_t)u->subject};
-        happened = has_changed(p, (struct result_pair){.place = place, .b = {0, TAG_NONE}});
+        happened = changed_condition(p, (struct result_pair){.place = place, .b = {0, TAG_NONE}});
     } else {
         happened = PHRASE("(count {:name}) > 0", p->sim, s->owner);
     }
-    return PHRASE(
-        "Only a fault leads to {:shown}. To judge it, add a line that says when it must happen and when not[, "
-        "such as `at end: expect ({}) != ({})`].",
-        (const char *)s->text, happened, work_was_done(d));
+    return (struct answer_words){PHRASE("If it matters, write when it must happen and when not. For example:"),
+                                 PHRASE("at end: expect [({}) != ({})|CONDITION]", happened, work_was_done(d))};
 }
 
 /* A condition that is true after the fault-free run, and false if one change is missing. */
@@ -158,72 +126,73 @@ static struct text judging_condition(const struct model_plan *p, const struct un
     if (x.place.kind == PLACE_CELL && change.n > 1)
         return PHRASE("(count {:name} where {} != [?none|{}]) >= {}", p->sim, s->owner, strrchr(s->text, '.') + 1,
                       x.b.tag == TAG_NONE, result_value_text(p, x.place, x.b), change.n);
-    return has_changed(p, x);
+    return changed_condition(p, x);
 }
 
 /* Advice for data that counts as part of a lock or job. No value is right or wrong there, so the user must move the
  * data to a place that is compared. */
-static struct text advice_for_grant(const struct subject *s)
+static struct answer_words advice_for_grant(const struct subject *s)
 {
-    const char *name = s->text;
     if (s->is_queue)
-        return PHRASE("The jobs of {:shown} change nothing, so no result shows how many there are. To judge that, give "
-                      "their workers a line such as `effect \"done\"`.",
-                      name);
-    if (strchr(name, '.') == NULL)
-        return PHRASE("The rows of {:shown} are taken for locks. To judge a row with data, keep it in a table without "
-                      "`as lock`.",
-                      name);
-    return PHRASE("{:shown} is taken for a part of the lock or job. To judge data in it, give that data a column that "
-                  "no claim sets.",
-                  name);
+        return (struct answer_words){PHRASE("If it matters, give their workers a step such as:"),
+                                     PHRASE("effect \"done\"")};
+    if (strchr(s->text, '.') == NULL)
+        return (struct answer_words){.words = PHRASE("If it matters, keep that row in a table without `as lock`.")};
+    return (struct answer_words){.words = PHRASE("If it matters, give that data a column that no claim sets.")};
 }
 
-static struct text advice_for_end_of_job(const struct model_plan *p, const struct subject *s,
-                                         struct subject_change change)
+static struct answer_words how_to_judge(const struct design *d, const struct uncompared *u, const struct subject *s)
 {
-    const struct result_pair x = change.first;
-    struct text example = {0};
-    if (change.n > 0 && x.place.kind == PLACE_CELL)
-        example = PHRASE("{} = {}", result_place_text(p, x.place), result_value_text(p, x.place, x.a));
-    return PHRASE(
-        "Each `done` value counts as finished. To judge {:shown}, add an `at end` line that says when a job may "
-        "end with which[, such as `at end: expect {}`].",
-        (const char *)s->text, example);
-}
-
-static struct text how_to_judge(const struct design *d, const struct uncompared *u, const struct subject *s)
-{
+    const struct model_plan *p = &d->c->model;
     if (u->kind == UNCOMPARED_EXPIRES)
-        return PHRASE(
-            "A run goes on until its rows have expired, so neither `at end` nor the comparison sees {:shown}. To "
-            "judge it, add an `always` line about it, or check the design without `expire at`.",
-            (const char *)s->text);
+        return (struct answer_words){
+            PHRASE("If it matters, check the design without `expire at`, or add a line in this form:"),
+            PHRASE("always: expect CONDITION")};
     if (u->kind == UNCOMPARED_IN_GRANT)
         return advice_for_grant(s);
     const struct subject_change change = result_change_of(d->judge, u->subject);
+    const struct result_pair x = change.first;
+    if (u->kind == UNCOMPARED_JOB_END && change.n > 0 && x.place.kind == PLACE_CELL)
+        return requirement_answer("it matters",
+                                  PHRASE("{} = {}", result_place_text(p, x.place), result_value_text(p, x.place, x.a)));
     if (u->kind == UNCOMPARED_JOB_END)
-        return advice_for_end_of_job(&d->c->model, s, change);
+        return requirement_answer("it matters", (struct text){0});
     if (change.n == 0)
         return advice_for_fault(d, u, s);
-    return PHRASE("To judge {:shown}, add [the line `at end: expect {}`|a `rule` that relates it to another step, as "
-                  "in `after EVENT within 1m: expect ...`].",
-                  (const char *)s->text, judging_condition(&d->c->model, u, s, change));
+    const struct text condition = judging_condition(p, u, s, change);
+    if (condition.n > 0)
+        return requirement_answer("it matters", condition);
+    return (struct answer_words){PHRASE("If it matters, add a `rule` that relates it to another step, in this form:"),
+                                 PHRASE("after EVENT within 1m: expect CONDITION")};
 }
 
-void unjudged_advice(struct text *t, const struct checked *k, line_fn each)
+static struct text why_unjudged(const struct design *d, const struct uncompared *u, const struct subject *s)
 {
-    const struct design *d = &k->design[k->shown];
+    const char *name = s->text;
+    if (u->kind == UNCOMPARED_EXPIRES)
+        return PHRASE("a run goes on until its rows have expired, so neither `at end` nor the comparison sees it");
+    if (u->kind == UNCOMPARED_JOB_END)
+        return PHRASE("each `done` value counts as finished");
+    if (u->kind == UNCOMPARED_IN_GRANT && s->is_queue)
+        return PHRASE("the jobs of {:shown} change nothing, so no result shows how many there are", name);
+    if (u->kind == UNCOMPARED_IN_GRANT)
+        return PHRASE("[?the rows of {:shown} are taken for locks|it is taken for a part of the lock or job]",
+                      strchr(name, '.') == NULL, name);
+    if (lacks_only_progress(u, s))
+        return PHRASE("your requirements held even when [?every|a] write of {:shown} was left out", u->may_be_missing,
+                      name);
+    return PHRASE("[?only a fault leads to {:shown}]", result_change_of(d->judge, u->subject).n == 0, name);
+}
+
+struct question_words unjudged_question(const struct design *d, const struct uncompared *u)
+{
     struct subject s;
-    for (uint32_t i = 0; d->answer != NULL && i < d->answer->unjudged.n && i < ADVISED_MAX; i++) {
-        const struct uncompared *u = &d->answer->unjudged.row[i];
-        result_subject(d->judge, u->subject, &s);
-        each(t, k,
-             PHRASE("[?Your requirements held even when [?every|a] write of {:shown} was left out. ]{}",
-                    lacks_only_progress(u, &s), u->may_be_missing, (const char *)s.text, how_to_judge(d, u, &s)));
-        each(t, k,
-             PHRASE("If it does not matter, confirm that with the line `ignore {:shown}`.[? Your requirements about it "
-                    "are still checked.]",
-                    (const char *)s.text, s.stated));
-    }
+    result_subject(d->judge, u->subject, &s);
+    return (struct question_words){
+        .asks = what_is_asked(d, u, &s),
+        .ending = why_unjudged(d, u, &s),
+        .no = how_to_judge(d, u, &s),
+        .yes = {
+            PHRASE("If it does not matter, add[? this line. Your requirements about it are still checked]:", s.stated),
+            PHRASE("ignore {:shown}", (const char *)s.text)}};
 }

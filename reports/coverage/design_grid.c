@@ -63,8 +63,8 @@ void design_grid_html(struct text *t, const struct checked *k, const struct cove
             one->broken != 0, one->r.state == REQUIREMENT_HOLDS, one->label, state_of(one),
             with_users_lines(k, c->d, requirement_text(c->d, &one->r)), one->r.source == SOURCE_ASSUMED);
     }
-    SAY(t, "[<li class=\"open\"><b>accepted</b> <span>{:html}</span></li>\n]</ul>\n<div>\n",
-        with_users_lines(k, c->d, doubts_text(c->d)));
+    SAY(t, "[<li class=\"open\"><b>question</b> <span>{:html}</span></li>\n]</ul>\n<div>\n",
+        with_users_lines(k, c->d, questions_text(c->d)));
     for (uint32_t first = 0; first < c->grid.n; first += COLUMNS_MAX)
         add_table(t, c, first);
     for (uint32_t i = 0; i < c->grid.n; i++)

@@ -132,14 +132,17 @@ static struct text verdict_html(const struct covered_design *c)
 {
     const enum design_verdict_kind kind = design_verdict(c->d, STRICT_NOT).kind;
     const bool name_is_untested = c->outcomes.first_failure.at.line != 0 && c->outcomes.first_failure.tests == 0;
-    if (kind == DESIGN_NOT_SAFE || kind == DESIGN_HALF_DONE)
+    if (kind == DESIGN_NOT_SAFE || design_worst(c->d) == CELL_HALF_DONE)
         return PHRASE("<b class=\"bad\">[?Not safe|Work can stay half done][: {:html}],</b> and your tests "
                       "[?miss|show] it.",
                       kind == DESIGN_NOT_SAFE, design_failure_name(c->d), c->outcomes.misses_harm || name_is_untested);
-    if (kind == DESIGN_SAFE || kind == DESIGN_SAFE_IF)
-        return PHRASE("<b class=\"good\">Safe</b> under the faults that were tried[?, if {:html}].",
-                      kind == DESIGN_SAFE_IF, doubts_text(c->d));
-    return PHRASE("[?The design has an error|Undecided: it is not proved safe].", kind == DESIGN_ERROR);
+    if (kind == DESIGN_SAFE)
+        return PHRASE("<b class=\"good\">Safe</b> under the faults that were tried.");
+    if (kind == DESIGN_NO_HARM_FOUND)
+        return PHRASE("No harm was found, which is no proof.");
+    if (kind == DESIGN_ERROR)
+        return PHRASE("The design has an error.");
+    return PHRASE("Undecided: [?it is not proved safe.|{:html}]", design_is_unfinished(c->d), questions_text(c->d));
 }
 
 /* The headline of `check` has the conditions of the verdict. It is left out only if the table above has it, or if a
@@ -155,7 +158,7 @@ static void put_shown_design(struct text *t, struct design_page *p)
     if (needs_words) {
         text_add(t, "<ul class=\"conditions\">");
         checked_items_html(t, k, checked_headline(k));
-        if (checked_verdict(k).kind > DESIGN_SAFE_IF) /* the words for a safe design include them */
+        if (design_worst(c->d) >= CELL_UNDECIDED) /* the words for a harmless design include them */
             checked_items_html(t, k, caveats_sentence(c->d, ALL_CAVEATS));
         text_add(t, "</ul>\n");
     }

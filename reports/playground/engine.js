@@ -37,7 +37,7 @@
 /** @typedef {{cell: string, caseName: string, own: boolean, faults: string[]}} CellRun  own: the run has the file's own faults */
 /** @typedef {{html: string, runs: CellRun[], percent: number}} CheckedTable  as far as it is known */
 /**
- * @typedef {CheckedTable & {result: "safe" | "half-done" | "harm" | "undecided", headline: string, choice: string, legend: string, problem?: string}} CheckAnswer
+ * @typedef {CheckedTable & {result: "safe" | "no-harm-found" | "half-done" | "harm" | "undecided", headline: string, choice: string, legend: string, problem?: string}} CheckAnswer
  * With a problem it has nothing else. For one case it has no table and no legend.
  */
 /** @typedef {{key: string, cells: string[]}} KeptCells  what the last check has worked out; only entry_check.c reads it */

@@ -240,13 +240,9 @@ static void between_cells(struct checked *k)
 
 static void add_answer(struct text *t, const struct checked *k)
 {
-    enum finding_kind worst = design_worst(&k->design[k->shown]);
     struct text legend = {0};
     JSON_BEGIN(t, "headline", checked_headline(k), "choice", checked_choice(k), "result",
-               worst == CELL_HARM        ? "harm"
-               : worst == CELL_UNDECIDED ? "undecided"
-               : worst == CELL_HALF_DONE ? "half-done"
-                                         : "safe");
+               design_result_name(&k->design[k->shown]));
     if (!k->design->quick) {
         add_table(t, k);
         checked_requirements_html(&legend, &k->design[k->shown]);

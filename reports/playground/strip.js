@@ -9,8 +9,8 @@
 /** @typedef {ValueVerdict & {from: string, to: string, count: number}} VerdictRange */
 
 const STRIP_LABELS = {
-  violates: "\u2717 this run breaks", harm: "\u2717 not safe", safe: "\u2713 safe",
-  "half-done": "\u00bd half done", undecided: "? undecided", error: "? cannot run", unknown: "? not known yet",
+  violates: "\u2717 this run breaks", harm: "\u2717 not safe", safe: "\u2713 safe", "half-done": "\u00bd half done",
+  "no-harm-found": "? no harm found", undecided: "? undecided", error: "? cannot run", unknown: "? not known yet",
 };
 const STRIP_SENTENCES_MAX = 5;
 const STRIP_SEARCH_MS = 60000; /* after so much searching, the other values stay undecided */
@@ -32,7 +32,8 @@ function rangeSentence({ kind, reason, from, to, count }) {
   if (kind === "violates") return `This run violates ${reason} ${where}.`;
   if (kind === "error") return `It cannot run ${where}. ${reason}`.trim();
   if (kind === "unknown") return `It is not known yet whether it is safe ${where}.`;
-  const [, verdict, why] = /^([A-Z ]+): (.*)/s.exec(reason);
+  if (kind === "no-harm-found") return `No harm was found ${where}, which is no proof.`;
+  const [, verdict, why] = /^([A-Z ]+)[^:]*: (.*)/s.exec(reason);
   return kind === "safe" ? `It is safe ${where}: ${why}` : `This run holds ${where}, but it is ${verdict.toLowerCase()}: ${why}`;
 }
 

@@ -209,7 +209,7 @@ static void keep_outcomes(struct survey_file *f, const struct checked *k, const 
 static void keep_failure(struct survey_file *f, const struct checked *k)
 {
     const enum design_verdict_kind kind = checked_verdict(k).kind;
-    f->opening.shows_failure = kind == DESIGN_NOT_SAFE || kind == DESIGN_HALF_DONE;
+    f->opening.shows_failure = kind == DESIGN_NOT_SAFE || design_worst(&k->design[k->shown]) == CELL_HALF_DONE;
     f->opening.failure = design_failure_name(&k->design[k->shown]);
 }
 

@@ -27,8 +27,8 @@
 /* What a cell of the overview says. The first four are the answers of `check`. */
 enum survey_standing {
     STANDING_SAFE,
-    STANDING_HALF_DONE,
-    STANDING_UNDECIDED, /* also "SAFE, if", because a cell has no room for the assumption */
+    STANDING_NO_HARM_FOUND,
+    STANDING_UNDECIDED,
     STANDING_NOT_SAFE,
     STANDING_NOT_FIXED, /* `check` finds no harm, but the grader fails it */
     STANDING_TWICE,
@@ -47,6 +47,7 @@ struct survey_design {
     struct text words[ROWS]; /* of each cell; empty: it has no result */
     struct text footnotes;   /* to those words, a line each */
     enum finding_kind kind[ROWS];
+    bool is_half_done;
     bool bounded; /* `may` lines limit its faults */
 };
 

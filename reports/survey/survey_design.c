@@ -12,10 +12,11 @@
 
 #define KINDS_NAMED 2 /* kinds of fault that are named after "tried:" */
 
-static const enum survey_standing standing_of[] = {
-    [DESIGN_SAFE] = STANDING_SAFE,           [DESIGN_SAFE_IF] = STANDING_UNDECIDED,
-    [DESIGN_HALF_DONE] = STANDING_HALF_DONE, [DESIGN_UNDECIDED] = STANDING_UNDECIDED,
-    [DESIGN_NOT_SAFE] = STANDING_NOT_SAFE,   [DESIGN_ERROR] = STANDING_ERRORS};
+static const enum survey_standing standing_of[] = {[DESIGN_SAFE] = STANDING_SAFE,
+                                                   [DESIGN_NO_HARM_FOUND] = STANDING_NO_HARM_FOUND,
+                                                   [DESIGN_UNDECIDED] = STANDING_UNDECIDED,
+                                                   [DESIGN_NOT_SAFE] = STANDING_NOT_SAFE,
+                                                   [DESIGN_ERROR] = STANDING_ERRORS};
 
 static struct text cause_of(const struct design *d, const struct design_verdict *x)
 {
@@ -31,7 +32,7 @@ static struct text note_of(const struct design *d, enum survey_standing standing
 {
     switch (standing) {
     case STANDING_ERRORS: return PHRASE("the run without faults stops with an error");
-    case STANDING_HALF_DONE: return cause_of(d, x);
+    case STANDING_NO_HARM_FOUND: return PHRASE("no proof");
     case STANDING_NOT_SAFE:
         if (x->cell.kind == CELL_TWO_HOLDERS)
             return PHRASE("{} {}", harmless_words(d, &x->cell), cause_of(d, x));
@@ -39,9 +40,11 @@ static struct text note_of(const struct design *d, enum survey_standing standing
     case STANDING_UNDECIDED:
         if (x->cell.kind == CELL_UNDECIDED)
             return PHRASE("[?it was only sampled|the search did not finish]", x->cell.why == OPEN_BY_SERVED);
-        if (design_worst(d) == CELL_UNDECIDED)
+        if (design_is_unfinished(d))
             return PHRASE("the runs prove too little");
-        return PHRASE("it depends on an assumption");
+        if (design_questions(d) >> QUESTION_HALF_DONE & 1)
+            return PHRASE("half done {}", cause_of(d, x));
+        return PHRASE("a question is open");
     default:
         return PHRASE("[not tried: {}|[?under the faults that it allows]]", rows_of(d, CELL_NOT_TRIED),
                       d->cell[ROW_NONE].said);
@@ -67,6 +70,8 @@ static void keep_cells(struct survey_design *kept, const struct design *d)
     for (uint32_t row = 0; row < ROWS; row++) {
         const struct check_cell *cell = &d->cell[row];
         kept->kind[row] = cell_is_redundant(d, row) ? CELL_SKIPPED : cell->kind;
+        if (kept->kind[row] == CELL_SAFE && cell_lacks_proof(d, cell))
+            kept->kind[row] = CELL_UNDECIDED;
         if (proves_too_little && cell_has_no_finding(cell->kind)) {
             kept->kind[row] = CELL_UNDECIDED;
             kept->words[row] = PHRASE("undecided");
@@ -88,6 +93,7 @@ static void keep_design(struct survey_file *f, struct checked *k, uint32_t i)
     k->shown = i;
     const struct design_verdict example = checked_verdict(k);
     *kept = (struct survey_design){.standing = standing_of[example.kind], .bounded = d->cell[ROW_NONE].said};
+    kept->is_half_done = design_worst(d) == CELL_HALF_DONE;
     kept->name = PHRASE("[?{}]", k->n > 1, checked_design_title(k, i));
     kept->note = note_of(d, kept->standing, &example);
     kept->tried = tried_text(d);
@@ -96,15 +102,15 @@ static void keep_design(struct survey_file *f, struct checked *k, uint32_t i)
     k->shown = shown;
 }
 
-/* Ranks a design: 0 is SAFE, even with two holders, and 1 is "SAFE, if". Two holders rank as harm if --strict fails
- * them. */
+/* Ranks a design: 0 is SAFE, even with two holders, 1 is NO HARM FOUND, and 2 has a question. Two holders rank as harm
+ * if --strict fails them. */
 static uint32_t severity(const struct checked *k, const struct design *d)
 {
     const enum finding_kind worst = design_worst(d);
     if (worst < CELL_HALF_DONE && cell_fails(k->o->strict, &d->cell[design_worst_row(d)]))
         return 2 * CELL_HARM;
     if (worst < CELL_HALF_DONE)
-        return design_doubts(d) != 0;
+        return design_verdict(d, STRICT_NOT).kind;
     return 2 * worst;
 }
 

@@ -38,7 +38,6 @@ static enum card_kind kind_of(enum survey_standing standing)
 {
     switch (standing) {
     case STANDING_SAFE: return CARD_SAFE;
-    case STANDING_HALF_DONE:
     case STANDING_NOT_SAFE:
     case STANDING_NOT_FIXED: return CARD_FAILS;
     default: return CARD_UNKNOWN;
@@ -48,7 +47,8 @@ static enum card_kind kind_of(enum survey_standing standing)
 static struct card card_of(const struct overview *v, const struct survey_file *f)
 {
     struct card card = {.file = f, .cell = overview_cell_of(v, f)};
-    card.kind = kind_of(card.cell.standing);
+    const bool is_half_done = card.cell.standing == STANDING_UNDECIDED && card.cell.design->is_half_done;
+    card.kind = is_half_done ? CARD_FAILS : kind_of(card.cell.standing);
     const bool shows_failure = card.kind == CARD_FAILS && f->opening.shows_failure;
     card.has_picture = f->opening.picture.n > 0 && (shows_failure || card.kind == CARD_SAFE);
     if (card.kind == CARD_SAFE)

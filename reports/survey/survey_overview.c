@@ -20,8 +20,8 @@
 
 const struct standing_look standing_looks[STANDINGS] = {
     [STANDING_SAFE] = {"safe", NULL, NULL, CELL_SAFE},
-    [STANDING_HALF_DONE] = {"half done", NULL, "a worker stops between two changes, and nobody finishes its work",
-                            CELL_HALF_DONE},
+    [STANDING_NO_HARM_FOUND] = {"no harm found", NULL, "the search left some runs out, so it is no proof",
+                                CELL_UNDECIDED},
     [STANDING_UNDECIDED] = {"undecided", NULL, "no harm was found, but it is not shown to be safe", CELL_UNDECIDED},
     [STANDING_NOT_SAFE] = {"not safe", NULL, NULL, CELL_HARM},
     [STANDING_NOT_FIXED] = {"not fixed", NULL, "no harm was found, but `fencepost run --grade` fails it", CELL_HARM},

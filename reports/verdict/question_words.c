@@ -76,8 +76,7 @@ struct text changed_condition(const struct model_plan *p, struct result_pair x)
     return (struct text){0};
 }
 
-/* Empty if the place is no key or cell, or holds a time. */
-static struct text equality(const struct model_plan *p, struct result_place place, struct value v)
+struct text equality_condition(const struct model_plan *p, struct result_place place, struct value v)
 {
     if (!is_key_or_cell(place) || v.tag == TAG_NS)
         return (struct text){0};
@@ -157,9 +156,18 @@ static struct text whole_work_condition(const struct model_plan *p, struct resul
                       changed_condition(p, (struct result_pair){two->place[1], .b = two->first[1]}));
     if (!tells_apart(j, two, ends_otherwise))
         return (struct text){0};
-    return PHRASE("[not ({} and {})]", equality(p, two->place[0], two->last[0]),
-                  equality(p, two->place[1], two->last[1]));
+    return PHRASE("[not ({} and {})]", equality_condition(p, two->place[0], two->last[0]),
+                  equality_condition(p, two->place[1], two->last[1]));
 }
+
+static struct question_words question_about(const char *work, struct text condition)
+{
+    return (struct question_words){.asks = PHRASE("may {} stay half done?", work),
+                                   .no = requirement_answer("it may not", condition),
+                                   .yes = ignore_rule_answer("it may", invariant_table[INV_WHOLE_WORK].name)};
+}
+
+struct question_words plain_half_done_question(void) { return question_about("work", (struct text){0}); }
 
 struct question_words half_done_question(const struct compiled *c, struct result_judge *j,
                                          const struct result_verdict *v)
@@ -176,12 +184,10 @@ struct question_words half_done_question(const struct compiled *c, struct result
     if (has_two)
         condition = whole_work_condition(&c->model, j, &two);
     else if (tells_apart(j, &two, ends_otherwise))
-        condition = PHRASE("[not ({})]", equality(&c->model, v->differs.place, v->differs.a));
-    return (struct question_words){
-        .asks = PHRASE("may [?a transfer|work] stay half done?", has_two && is_transfer(j, &two)),
-        .ending = result_differences(&c->model, v),
-        .no = requirement_answer("it may not", condition),
-        .yes = ignore_rule_answer("it may", invariant_table[INV_WHOLE_WORK].name)};
+        condition = PHRASE("[not ({})]", equality_condition(&c->model, v->differs.place, v->differs.a));
+    struct question_words q = question_about(has_two && is_transfer(j, &two) ? "a transfer" : "work", condition);
+    q.ending = result_differences(&c->model, v);
+    return q;
 }
 
 /* --- an ending that only a fault leads to ------------------------------------------------------------------------- */
@@ -216,7 +222,7 @@ static struct text condition_against(const struct model_plan *p, const struct re
     struct text all = {0};
     bool differs = false;
     for (const struct result_entry *e = ending->entry; e < ending->entry + ending->n; e++) {
-        const struct text one = equality(p, e->place, e->value);
+        const struct text one = equality_condition(p, e->place, e->value);
         differs |= one.n > 0 && values_differ(e->value, result_value(calm, e->place));
         SAY(&all, "[[? and ]{}]", all.n > 0, one);
     }

@@ -31,6 +31,7 @@ void question_words_free(struct question_words *q);
 /* v is RESULT_HALF_DONE. The judge, the verdict and the ending are all of the case c. */
 struct question_words half_done_question(const struct compiled *c, struct result_judge *j,
                                          const struct result_verdict *v);
+struct question_words plain_half_done_question(void); /* about no particular run */
 /* For an ending that only a fault leads to. */
 struct question_words ending_question(const struct compiled *c, const struct result_judge *j,
                                       const struct other_ending *ending);
@@ -45,5 +46,7 @@ struct answer_words ignore_rule_answer(const char *if_so, const char *rule);
 struct text ending_text(const struct model_plan *p, const struct other_ending *ending);
 /* The condition that x.place no longer has its first value, x.b. Empty if the language cannot say that. */
 struct text changed_condition(const struct model_plan *p, struct result_pair x);
+/* The condition that a key or cell has this value. Empty for another place, or for a time. */
+struct text equality_condition(const struct model_plan *p, struct result_place place, struct value v);
 
 #endif

@@ -2,8 +2,8 @@
  *
  * caveats.h - lists what the searches of a design have not judged, such as a kind of fault that no `may` line allows.
  *
- * The answer prints each *caveat* (scenarios/src/runner/caveat.h). Some of them are also doubts (doubts.h), and so turn
- * SAFE into "SAFE, if". The table of caveats says which. So a missing caveat is the dangerous error: the answer then
+ * The answer prints each *caveat* (scenarios/src/runner/caveat.h). Some of them are also doubts (doubts.h), and so keep
+ * a design from SAFE. The table of caveats says which. So a missing caveat is the dangerous error: the answer then
  * claims more than was searched. Words (fuzz/check/check.h has more):
  *
  *     reached   what the runs of all searches have noted: see struct search_reach in base/cell.h

@@ -103,7 +103,7 @@ static void settle(const struct design *d, const struct design *searched, struct
 {
     if (!is_conclusive(searched, a))
         return;
-    const enum requirement_state intact = reduced_rows(searched) != 0 ? REQUIREMENT_NOT_BROKEN : REQUIREMENT_HOLDS;
+    const enum requirement_state intact = unproved_rows(searched) != 0 ? REQUIREMENT_NOT_BROKEN : REQUIREMENT_HOLDS;
     for (struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
         if (r->state == REQUIREMENT_UNDECIDED && r->wanted & wanted)
             r->state = was_tested(d, a, r) ? intact : REQUIREMENT_NOT_TESTED;

@@ -4,7 +4,7 @@
  *
  *     broken       the replay of some cell's example breaks it
  *     holds        no row has harm or is undecided, and some run has put the requirement to the test
- *     not broken   the same, but some search was reduced
+ *     not broken   the same, but some search was reduced or approximate
  *     not tested   the same, but no run came to it, such as a rule about an `after` event that never happened
  *
  * The search of a row stops at its first harm, and one harm must not hide another. So an unsafe design is searched

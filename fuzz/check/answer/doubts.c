@@ -191,7 +191,7 @@ uint32_t find_doubts(const struct design *d, const struct answer *a)
         doubts |= UINT32_C(1) << DOUBT_ORDER;
     if (lock_is_assumed(a->reached.left_out))
         doubts |= UINT32_C(1) << DOUBT_UNLINKED;
-    /* Skipped polls and rounds are conditions of a SAFE. After a reduced search the answer is no proof anyway. */
+    /* Skipped polls and rounds keep a design from SAFE. After a reduced search it has no proof anyway. */
     if (reduced_rows(d) == 0)
         doubts |= approximations_of(&a->reached);
     if (a->unjudged.n > 0)

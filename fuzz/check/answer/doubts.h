@@ -3,9 +3,9 @@
  * doubts.h - the *doubts* of a design without harm: assumptions that its searches have made, and that the file has not
  * confirmed.
  *
- * Each doubt turns SAFE into "SAFE, if", until the file confirms it with an `ignore` line. For example, a job that runs
- * twice after a crash is no harm by itself, so the answer is "SAFE, if the job may run twice". enum doubt, in
- * scenarios/src/language/scenario.h, lists them all.
+ * Most doubts are *questions*, which make the design UNDECIDED until the file answers them. For example, a job that
+ * runs twice after a crash is no harm by itself, so the answer asks whether it may. enum doubt, in
+ * scenarios/src/language/scenario.h, lists them all. verdict.h says what the others lead to.
  *
  * A missed doubt is the dangerous error, because the answer is then a plain SAFE.
  *

@@ -136,10 +136,9 @@ static bool may_show_mistake(const struct design *d, enum row row)
 static void add_foreign_release(struct candidates *all, const struct design *d, enum row row)
 {
     const struct side_example *example = &d->cell[row].search.reached.foreign_release;
-    struct named_failure f = {.row = row, .cell = {.kind = CELL_TWO_HOLDERS, .faults = 1}};
-    for (uint32_t i = 0; i < example->n_lines; i++)
-        cell_add_line(&f.cell, example->line[i]);
-    f.cell.n_timing = example->n_timing;
+    struct named_failure f = {.row = row, .cell = cell_of_side_example(example)};
+    f.cell.kind = CELL_TWO_HOLDERS;
+    f.cell.faults = 1;
     if (example->n_lines > 0)
         add_candidate(all, d, f);
 }

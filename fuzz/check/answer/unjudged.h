@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * unjudged.h - finds the writes and side effects that no requirement judges. They make a design only "SAFE, if".
+ * unjudged.h - finds the writes and side effects that no requirement judges. Each is a question.
  *
  * Most changes are judged by comparing the final data with that of the runs without faults. The others are
  * *uncompared* (struct uncompared, in scenarios/src/runner/result.h). They are listed by *subject*: the key, column,

@@ -70,6 +70,14 @@ row_set reduced_rows(const struct design *d)
     return rows;
 }
 
+row_set unproved_rows(const struct design *d)
+{
+    row_set rows = 0;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+        rows |= cell_lacks_proof(d, &d->cell[row]) ? ROW_BIT(row) : 0;
+    return rows;
+}
+
 bool design_has_error(const struct design *d)
 {
     const struct check_cell *plain = &d->cell[ROW_NONE];
@@ -99,8 +107,7 @@ enum row design_worst_row(const struct design *d)
 
 bool cell_fails(enum strictness strict, const struct check_cell *cell)
 {
-    return cell->kind == CELL_HARM || (cell->kind == CELL_HALF_DONE && strict != STRICT_NOT) ||
-           (cell->kind == CELL_TWO_HOLDERS && strict == STRICT_ALL);
+    return cell->kind == CELL_HARM || (cell->kind == CELL_TWO_HOLDERS && strict == STRICT_ALL);
 }
 
 /* Like design_worst_row(), but a row that fails the command goes before an undecided row. */
@@ -123,25 +130,43 @@ static bool has_row_without_proof(const struct design *d)
     return false;
 }
 
+bool design_is_unfinished(const struct design *d)
+{
+    if (design_worst(d) == CELL_UNDECIDED || design_doubts(d) & DOUBTS_OF_LIMITS)
+        return true;
+    return reduced_rows(d) == 0 && has_row_without_proof(d);
+}
+
+/* The first row with half-done work, but a crash before all others. ROWS: there is none. */
+static enum row half_done_row(const struct design *d)
+{
+    if (d->cell[ROW_WORKER_CRASHES].kind == CELL_HALF_DONE)
+        return ROW_WORKER_CRASHES;
+    for (uint32_t row = 0; row < JUDGED_ROWS; row++)
+        if (d->cell[row].kind == CELL_HALF_DONE)
+            return row;
+    return ROWS;
+}
+
+uint32_t design_questions(const struct design *d)
+{
+    if (design_worst(d) == CELL_HARM)
+        return 0;
+    const bool asks_half_done = half_done_row(d) != ROWS && !d->predicts_half_done;
+    const uint32_t of_doubts = design_doubts(d) & ~(DOUBTS_OF_APPROXIMATIONS | DOUBTS_OF_LIMITS);
+    return of_doubts | (asks_half_done ? DOUBT_BIT(QUESTION_HALF_DONE) : 0);
+}
+
 static enum design_verdict_kind kind_of(const struct design *d, const struct design_verdict *v)
 {
     if (design_has_error(d))
         return DESIGN_ERROR;
-    if (v->fails)
-        return v->cell.kind == CELL_HALF_DONE ? DESIGN_HALF_DONE : DESIGN_NOT_SAFE;
-    const enum finding_kind worst = design_worst(d);
-    if (worst == CELL_HARM)
+    if (v->fails || design_worst(d) == CELL_HARM)
         return DESIGN_NOT_SAFE;
-    if (worst == CELL_UNDECIDED)
+    if (design_is_unfinished(d) || design_questions(d) != 0)
         return DESIGN_UNDECIDED;
-    if (worst == CELL_HALF_DONE)
-        return DESIGN_HALF_DONE;
-    ASSERT(worst == CELL_SAFE || worst == CELL_TWO_HOLDERS);
-    if (reduced_rows(d) != 0)
-        return DESIGN_NO_HARM_FOUND;
-    if (has_row_without_proof(d))
-        return DESIGN_UNDECIDED;
-    return design_doubts(d) != 0 ? DESIGN_SAFE_IF : DESIGN_SAFE;
+    const bool has_proof = unproved_rows(d) == 0 && design_doubts(d) == 0;
+    return has_proof ? DESIGN_SAFE : DESIGN_NO_HARM_FOUND;
 }
 
 /* The example is that of the first named failure (failures.h). A design that has none yet shows that of its most
@@ -170,4 +195,14 @@ struct design_verdict design_verdict(const struct design *d, enum strictness str
     v.fails = cell_fails(strict, &v.cell);
     v.kind = kind_of(d, &v);
     return v;
+}
+
+struct design_verdict design_half_done(const struct design *d)
+{
+    const struct design_verdict v = design_verdict(d, STRICT_NOT);
+    if (v.cell.kind == CELL_HALF_DONE)
+        return v;
+    const enum row row = half_done_row(d);
+    ASSERT(row != ROWS);
+    return (struct design_verdict){.kind = v.kind, .row = row, .cell = d->cell[row]};
 }

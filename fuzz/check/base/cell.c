@@ -5,10 +5,14 @@
 #include "fuzz/check/base/cell.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "model/program/summary.h"
 
 #define TYPICAL_TIMINGS 3 /* the file's own, a rival that asks during the first turn, and one that asks late */
+
+const enum doubt doubts_of_runs[DOUBTS_OF_RUNS] = {DOUBT_ENDING, DOUBT_DEADLOCK, DOUBT_SKIPPED, DOUBT_LATE,
+                                                   DOUBT_EXCUSED};
 
 bool cell_is_worse(const struct check_cell *a, const struct check_cell *b)
 {
@@ -23,6 +27,25 @@ void cell_add_line(struct check_cell *cell, const char *line)
 {
     if (cell->n_lines < CELL_LINES)
         (void)snprintf(cell->line[cell->n_lines++], CELL_LINE_BYTES, "%s", line);
+}
+
+struct side_example side_example_of(const struct check_cell *cell)
+{
+    struct side_example example = {.n_timing = cell->n_timing, .leeway = cell->leeway};
+    for (; example.n_lines < cell->n_lines; example.n_lines++) {
+        if (example.n_lines == SIDE_EXAMPLE_LINES || strlen(cell->line[example.n_lines]) >= sizeof *example.line)
+            return (struct side_example){0};
+        (void)append_text(example.line[example.n_lines], sizeof *example.line, 0, cell->line[example.n_lines]);
+    }
+    return example;
+}
+
+struct check_cell cell_of_side_example(const struct side_example *example)
+{
+    struct check_cell cell = {.n_timing = example->n_timing, .leeway = example->leeway};
+    for (uint32_t i = 0; i < example->n_lines; i++)
+        cell_add_line(&cell, example->line[i]);
+    return cell;
 }
 
 void cell_give_up(struct check_cell *cell, enum open_because why)
@@ -75,6 +98,9 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
         all->assumed_start = more->assumed_start;
     if (all->foreign_release.n_lines == 0)
         all->foreign_release = more->foreign_release;
+    for (uint32_t i = 0; i < DOUBTS_OF_RUNS; i++)
+        if (all->doubtful_run[i].n_lines == 0)
+            all->doubtful_run[i] = more->doubtful_run[i];
     all->broken_by_order |= more->broken_by_order;
     all->open_starts |= more->open_starts;
     endings_join(&all->endings, &more->endings);

@@ -36,7 +36,7 @@ static inline bool cell_has_no_finding(enum finding_kind kind)
 }
 /* It has no finding, or only a lesser one. */
 static inline bool cell_is_harmless(enum finding_kind kind) { return cell_was_tried(kind) && kind < CELL_UNDECIDED; }
-/* No harm, but `--strict` fails it. */
+/* A finding, but no harm. */
 static inline bool cell_is_lesser(enum finding_kind kind) { return kind == CELL_TWO_HOLDERS || kind == CELL_HALF_DONE; }
 
 /* Why a cell is undecided. */
@@ -116,7 +116,12 @@ static inline void line_set_put(struct line_set *s, uint32_t line, bool in)
 struct side_example {
     uint32_t n_lines, n_timing; /* n_lines 0: there is none, or it has too many lines */
     char line[SIDE_EXAMPLE_LINES][CELL_LINE_BYTES / 4];
+    struct leeway leeway;
 };
+
+#define DOUBT_BIT(doubt) (UINT32_C(1) << (doubt))
+#define DOUBTS_OF_RUNS 5
+extern const enum doubt doubts_of_runs[DOUBTS_OF_RUNS]; /* those that a single run raises: see doubt_watch.h */
 
 /* The coverage of a search: what at least one of its runs has reached. It is no part of the simulated state. */
 struct search_reach {
@@ -130,11 +135,12 @@ struct search_reach {
     struct skipped_polls polls;
     struct skipped_rounds rounds;
     struct side_example foreign_release; /* see foreign_release.c */
-    struct assumed_lock left_out;        /* one example: see query_left_out() */
-    uint64_t leaders;                    /* bit i % 64: process i has led */
-    uint64_t late;                       /* bit i % 64: result_late_subject() has given i */
-    uint64_t unordered;                  /* a process_bit() for each node whose ties were not searched in every order */
-    uint64_t open_starts;                /* a process_bit() for each worker whose start times were not all tried */
+    struct side_example doubtful_run[DOUBTS_OF_RUNS];
+    struct assumed_lock left_out; /* one example: see query_left_out() */
+    uint64_t leaders;             /* bit i % 64: process i has led */
+    uint64_t late;                /* bit i % 64: result_late_subject() has given i */
+    uint64_t unordered;           /* a process_bit() for each node whose ties were not searched in every order */
+    uint64_t open_starts;         /* a process_bit() for each worker whose start times were not all tried */
     struct {
         rule_set broken;            /* 0: there is none */
         char line[CELL_LINE_BYTES]; /* for --only */
@@ -307,7 +313,9 @@ static inline bool cell_is_split_brain(const struct check_cell *cell)
 bool cell_is_worse(const struct check_cell *a, const struct check_cell *b);
 
 void cell_add_line(struct check_cell *cell, const char *line);
-void cell_give_up(struct check_cell *cell, enum open_because why); /* makes it undecided */
+struct side_example side_example_of(const struct check_cell *cell);
+struct check_cell cell_of_side_example(const struct side_example *example); /* it has only the example */
+void cell_give_up(struct check_cell *cell, enum open_because why);          /* makes it undecided */
 /* For a space in which the final data of some run could not be compared with that of the runs without faults. */
 enum open_because why_not_compared(const struct space *sp);
 /* The rule that a cell reports for this violation. An excused rule is reported as that rule. */

@@ -43,15 +43,16 @@ struct design {
     const struct scenario *written; /* borrowed: with the file's faults */
     struct scenario *bare;          /* owned: without the file's faults */
     uint32_t case_index;
-    uint64_t cases;    /* a bit for each case that has this design */
-    bool quick;        /* only harm counts, and not its lengths, as in the table of a fix */
-    bool scored;       /* its runs are only counted, and never shown */
-    bool has_leaders;  /* some step of the file is `lead` */
-    bool thorough;     /* it keeps its whole budget although it is unsafe */
-    bool is_brief;     /* the budget is small, and no row gets a second search */
-    bool skips_polls;  /* it is a copy whose sweeps skip idle polls: see prove/polls.h */
-    bool skips_rounds; /* they also leave out the later rounds of a leader's loop */
-    bool reduces;      /* it is a copy whose sweeps are reduced from the start: see fuzz/exhaust/reduction.h */
+    uint64_t cases;          /* a bit for each case that has this design */
+    bool quick;              /* only harm counts, and not its lengths, as in the table of a fix */
+    bool scored;             /* its runs are only counted, and never shown */
+    bool has_leaders;        /* some step of the file is `lead` */
+    bool predicts_half_done; /* one of its cases does (scenarios/src/runner/passing.h), so that is no question */
+    bool thorough;           /* it keeps its whole budget although it is unsafe */
+    bool is_brief;           /* the budget is small, and no row gets a second search */
+    bool skips_polls;        /* it is a copy whose sweeps skip idle polls: see prove/polls.h */
+    bool skips_rounds;       /* they also leave out the later rounds of a leader's loop */
+    bool reduces;            /* it is a copy whose sweeps are reduced from the start: see fuzz/exhaust/reduction.h */
     /* When a row gets a second search, and those three fields for its copy: see prove/second_search.h. */
     struct second_search {
         enum second_time { SECOND_NEVER, SECOND_OUT_OF_WORK, SECOND_IF_LONG, SECOND_SOON } when;
@@ -85,6 +86,16 @@ static inline bool is_second_search(const struct design *d) { return d->skips_po
 static inline uint64_t trial_work(const struct design *d) { return d->o->work / SHARE_TRIAL; }
 static inline enum gap design_gap(const struct design *d) { return d->cell[ROW_NONE].design.gap; }
 static inline uint32_t design_doubts(const struct design *d) { return d->answer != NULL ? d->answer->doubts : 0; }
+/* The approximations of this cell's search that the file has not confirmed. Real programs have none. */
+static inline uint32_t open_approximations(const struct design *d, const struct check_cell *cell)
+{
+    return d->c == NULL ? 0 : approximations_of(&cell->search.reached) & ~d->c->confirmed;
+}
+/* Whether the cell shows no harm, but its search has left runs out. */
+static inline bool cell_lacks_proof(const struct design *d, const struct check_cell *cell)
+{
+    return cell_is_reduced(cell) || (cell_is_harmless(cell->kind) && open_approximations(d, cell) != 0);
+}
 
 /* Returns false, with the problems in diags, if the design does not parse. Call design_close() in either case. */
 bool design_open(struct design *d, const struct check_options *o, const struct scenario *written, uint32_t case_index,

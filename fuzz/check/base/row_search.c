@@ -20,6 +20,10 @@ void explore_row(struct row_search *search, struct explore_options o, struct exp
     o.skips_ranges = search->row != ROW_NONE;
     if (o.work == 0 || o.work >= search->work_left)
         o.work = search->work_left + 1; /* to explore(), 0 would mean no limit */
+    if (o.context == NULL) {            /* a caller with its own context calls the watch itself */
+        o.after_run = watch_for_doubts;
+        o.context = &search->watch;
+    }
     explore(search->sp, &o, out);
     search->work_left = work_minus(search->work_left, out->work);
     *search->work_used += out->work;

@@ -11,7 +11,7 @@
 #ifndef FENCEPOST_FUZZ_CHECK_BASE_ROW_SEARCH_H
 #define FENCEPOST_FUZZ_CHECK_BASE_ROW_SEARCH_H
 
-#include "fuzz/check/base/design.h"
+#include "fuzz/check/base/doubt_watch.h"
 #include "fuzz/exhaust/explore.h"
 
 /* A run that breaks a rule. */
@@ -37,6 +37,7 @@ struct row_search {
     /* If the sweeps skip polls: the faults at the lower ends of some of their intervals, and how many those were. */
     struct step interval[INTERVALS_KEPT];
     uint64_t n_intervals;
+    struct doubt_watch watch;
 };
 
 static inline void offers_add(uint64_t offers[OFFERS_MAX / 64], uint32_t offer)

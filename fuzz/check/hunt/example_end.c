@@ -72,9 +72,11 @@ static void set_until_line(struct check_cell *cell, ns end)
     (void)snprintf(cell->line[cell->n_timing - 1], CELL_LINE_BYTES, "until %s exactly", date + strlen("at "));
 }
 
-static struct check_cell without_until_line(const struct check_cell *cell)
+struct check_cell without_until_line(const struct check_cell *cell)
 {
     struct check_cell shorter = *cell;
+    if (!has_until_line(cell))
+        return shorter;
     shorter.n_lines--;
     shorter.n_timing--;
     memmove(shorter.line[shorter.n_timing], cell->line[cell->n_timing],

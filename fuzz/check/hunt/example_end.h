@@ -13,5 +13,6 @@
 
 /* Adds, changes or removes the `until` line among the lines of the cell's timing. */
 void choose_end(const struct design *d, struct check_cell *cell);
+struct check_cell without_until_line(const struct check_cell *cell);
 
 #endif

@@ -9,8 +9,6 @@
  */
 #include "fuzz/check/hunt/foreign_release.h"
 
-#include <string.h>
-
 #include "fuzz/check/base/replay.h"
 #include "fuzz/check/hunt/diagnosis.h"
 #include "fuzz/check/hunt/example.h"
@@ -79,17 +77,6 @@ static ns time_to_takeover(const struct run *r)
     return 0;
 }
 
-static struct side_example as_side_example(const struct check_cell *lines)
-{
-    struct side_example example = {.n_timing = lines->n_timing};
-    for (; example.n_lines < lines->n_lines; example.n_lines++) {
-        if (example.n_lines == SIDE_EXAMPLE_LINES || strlen(lines->line[example.n_lines]) >= sizeof *example.line)
-            return (struct side_example){0};
-        (void)append_text(example.line[example.n_lines], sizeof *example.line, 0, lines->line[example.n_lines]);
-    }
-    return example;
-}
-
 /* The example has the roundest length that ends while the next holder still has the lock. */
 static struct side_example shorten_to_takeover(struct row_search *search, struct schedule s)
 {
@@ -107,7 +94,7 @@ static struct side_example shorten_to_takeover(struct row_search *search, struct
             continue;
         lines = lines_of(search, &s);
         if (design_diagnose(search->d, &lines).classic == CLASSIC_FOREIGN_RELEASE)
-            return as_side_example(&lines);
+            return side_example_of(&lines);
     }
     return (struct side_example){0};
 }

@@ -17,6 +17,7 @@
 #include <stdlib.h>
 
 #include "fuzz/check/base/row_of.h"
+#include "fuzz/check/hunt/doubt_example.h"
 #include "fuzz/check/hunt/example.h"
 #include "fuzz/check/hunt/foreign_release.h"
 #include "fuzz/check/hunt/likely.h"
@@ -132,8 +133,9 @@ static uint64_t more_work(void *context, uint64_t work_done)
 static bool note_interval(void *context, const struct schedule *shortest)
 {
     struct row_sweep *sweep = context;
-    keep_interval(&sweep->search, shortest);
-    return true;
+    if (sweep->search.d->skips_polls)
+        keep_interval(&sweep->search, shortest);
+    return watch_for_doubts(&sweep->search.watch, shortest);
 }
 
 /* Sweeps the lengths up to `most`. 0 means all lengths, and also the faults that have no length. */
@@ -152,7 +154,7 @@ static struct confirmed sweep_up_to(struct row_sweep *sweep, ns most)
                                       .ties = space_has_orders(search->sp) ? &sweep->of_cell->ties : NULL,
                                       .reduction = sweep->of_cell->reduction,
                                       .more_work = more_work,
-                                      .after_run = search->d->skips_polls ? note_interval : NULL,
+                                      .after_run = note_interval,
                                       .context = sweep};
     skipping_begin(search, sweep->skips_rounds);
     if (work > 0)
@@ -348,7 +350,9 @@ static void search_other_ties(struct row_sweep *sweep)
                                       .skips_ranges = c->row != ROW_NONE,
                                       .reduction = c->reduction,
                                       .gap_from = cell->lengths.untried.least,
-                                      .gap_to = cell->lengths.untried.most};
+                                      .gap_to = cell->lengths.untried.most,
+                                      .after_run = watch_for_doubts,
+                                      .context = &search->watch};
     struct explored swept = {0};
     ASSERT(cell_is_harmless(c->cell.kind));
     skipping_begin(search, sweep->skips_rounds);
@@ -474,6 +478,8 @@ static void add_details(struct row_sweep *sweep)
     if (may_fail && (search->row == ROW_WORKER_PAUSES || search->row == ROW_LATE)) /* these can delay a release */
         find_foreign_release(search);
     note_coverage(search);
+    if (search->cell->kind != CELL_HARM)
+        keep_doubt_examples(search);
     if (!is_shown || !search->d->o->lines)
         return;
     if (search->cell->kind != CELL_HARM || wait_for_details(sweep))
@@ -532,6 +538,16 @@ static bool instrument(struct space *sp)
     return plan->ran != NULL && plan->differences != NULL;
 }
 
+/* The doubts that the file leaves open, and that the other timings have no example of. */
+static uint32_t doubts_to_watch(const struct cell_search *c)
+{
+    uint32_t doubts = 0;
+    for (uint32_t i = 0; i < DOUBTS_OF_RUNS && !c->d->quick && c->row < ROW_OWN_FAULTS; i++)
+        if (c->cell.search.reached.doubtful_run[i].n_lines == 0)
+            doubts |= DOUBT_BIT(doubts_of_runs[i]);
+    return doubts & ~c->d->c->confirmed;
+}
+
 static void search_in_space(struct cell_search *c, struct space *sp, struct check_cell *cell, bool varies_ties)
 {
     const struct design *d = c->d;
@@ -539,6 +555,7 @@ static void search_in_space(struct cell_search *c, struct space *sp, struct chec
         .search = {.d = d, .row = c->row, .sp = sp, .cell = cell, .work_left = UNLIMITED_WORK, .work_used = &c->work},
         .of_cell = c};
     struct row_search *search = &sweep.search;
+    search->watch = (struct doubt_watch){&sp->c, &cell->search.reached.excused, .wanted = doubts_to_watch(c)};
     choose_rules(search, &c->cell);
     search_prepare(sp, search->harms, &cell->search.reached.excused);
     result_look_for_endings(sp->c.judge, !d->quick && c->row != ROW_NONE && c->row != ROW_SEVERAL);

@@ -67,8 +67,8 @@ enum threshold {
  * SEVERITY_NOT_COMPARED leaves the answer undecided */
     THRESHOLDS
 };
-/* `check --strict` also fails on half-done work, or on that and on two holders. */
-enum strictness { STRICT_NOT, STRICT_HALF_DONE, STRICT_ALL };
+/* `check --strict` also fails on two holders. */
+enum strictness { STRICT_NOT, STRICT_ALL };
 /* The rules whose findings can make such a command fail. */
 rule_set threshold_rules(const struct compiled *c, enum threshold t);
 /* Those of THRESHOLD_HARM that are there only because two nodes might get the same token. */

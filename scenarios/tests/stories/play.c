@@ -191,11 +191,11 @@ static int execute(struct player *p, char *arguments)
 }
 
 static const struct verdict {
-    const char *word, *begins;
+    const char *word, *begins, *asks;
     int status;
-} verdicts[] = {{"safe", "SAFE:", 0},           {"safe", "SAFE, if ", 0},     {"safe-if", "SAFE, if ", 0},
-                {"half-done", "HALF DONE:", 0}, {"not-safe", "NOT SAFE:", 1}, {"undecided", "UNDECIDED:", 4},
-                {"no-harm", "NO HARM FOUND", 0}};
+} verdicts[] = {{"safe", "SAFE:", "", 0},           {"no-harm", "NO HARM FOUND", "", 0},
+                {"question", "UNDECIDED, ", "", 4}, {"half-done", "UNDECIDED, ", " stay half done?", 4},
+                {"undecided", "UNDECIDED:", "", 4}, {"not-safe", "NOT SAFE:", "", 1}};
 
 /* This note is wrong for most designs, so a verdict comes with it only if the story quotes it. */
 static void refuse_rare_notes(struct player *p)
@@ -215,13 +215,14 @@ static bool has_outcome(struct player *p, int status, char *wanted)
         has |= is_known && **word == '0' + status;
         for (const struct verdict *v = verdicts; v < verdicts + sizeof verdicts / sizeof *verdicts; v++) {
             is_known |= strcmp(*word, v->word) == 0;
-            if (strcmp(*word, v->word) == 0 && status == v->status && begins_with(p->out, v->begins)) {
+            if (strcmp(*word, v->word) == 0 && status == v->status && begins_with(p->out, v->begins) &&
+                strstr(p->out, v->asks) != NULL) {
                 has = true;
                 refuse_rare_notes(p);
             }
         }
         if (!is_known)
-            fail(p, "expected a status, or safe, safe-if, no-harm, half-done, not-safe or undecided; found ", *word);
+            fail(p, "expected a status, or safe, no-harm, question, half-done, undecided or not-safe; found ", *word);
     }
     return has;
 }
