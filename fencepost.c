@@ -532,12 +532,8 @@ static const struct option_word options_table[] = {
     {"--strict", 0, NULL,
      "fail for an overlap too; --strict=safe: pass only SAFE, which is a proof, whatever the case predicts", ON_CHECK,
      .take = take_strict, .traits = OPTIONAL_VALUE},
-    {"--strict", 0, NULL,
-     "also fail for harm, or for a false line of yours, that the case does not predict; exit with 4 if such a line, or "
-     "a rule of --find, was never judged, or if a shard is missing",
-     ON_RUN | ON_FUZZ | ON_EXHAUST, .take = take_strict, .traits = MERGE_TOO},
-    {"--strict", 0, NULL, "judge the failure as `fuzz --strict` does, for a shard of such a search", ON_SHRINK,
-     .take = take_strict},
+    {"--strict", 0, NULL, "changes nothing: harm and open questions never pass",
+     ON_RUN | ON_FUZZ | ON_EXHAUST | ON_SHRINK, .take = take_strict, .traits = MERGE_TOO | REAL_TOO},
     {"--work", 0, "N",
      "multiply the search budget of each design by N; write 50% for half. The usual budget lasts up to a minute on two "
      "cores",
@@ -756,8 +752,8 @@ static void help_status(struct text *t, unsigned bit)
         text_add(t, "  0  the runs are the same\n  1  the runs differ\n");
     else if (bit & (ON_RUN | ON_REPORT))
         SAY(t,
-            "  0  everything was as expected\n  1  a result was not as expected[?, or --strict found harm or a false "
-            "line|]\n",
+            "  0  everything was as expected\n"
+            "  1  a result was not as expected[?, or a run does harm that its case does not predict|]\n",
             bit == ON_RUN);
     else if (bit & ON_CHECK)
         text_add(t, "  0  no harm was found and no question is open, or the case predicts harm\n"
@@ -769,7 +765,7 @@ static void help_status(struct text *t, unsigned bit)
         text_add(t, "  0  success\n");
     text_add(t, "  2  the command line or a scenario is wrong\n  3  output could not be written, or memory ran out\n");
     if (bit & (ON_RUN | ON_TELLING | ON_REPORT))
-        SAY(t, "  4  with [?--strict or |]--real: something could not be judged\n", bit == ON_RUN);
+        SAY(t, "  4  [?a question is open, or|with --real:] something could not be judged\n", bit == ON_RUN);
     if (bit & (ON_LOOKING | ON_CHECK))
         text_add(t, "  4  undecided: the search is incomplete, or something was not judged\n"
                     "If a signal interrupts it, it prints its results so far and ends by that signal.\n");

@@ -18,7 +18,7 @@
 #   V          1: also prints the finding's whole scenario, and what the target says of itself
 #
 # Status 0: nothing found; 1: a finding, as a shrunk scenario, or a crash, with its stack; 2: bad use;
-# 3: it cannot fuzz, because libFuzzer is missing or the build fails; 4: nothing can be judged.
+# 3: it cannot fuzz, because libFuzzer is missing or the build fails; 4: a question is open, or something was not judged.
 . .make/steps.sh
 . .make/libfuzzer.sh
 . .make/own_files.sh
@@ -79,7 +79,7 @@ ask_program() {
         [ -n "$FENCEPOST_CASE" ] || exit 2
         ask_program
         ;;
-    [01]:*)
+    [014]:*)
         FENCEPOST_CASE=${FENCEPOST_CASE:-$(printf '%s\n' "$answer" | first_value case)}
         broken=$(printf '%s\n' "$answer" | first_value calm)
         failing_seed=$(printf '%s\n' "$answer" | grep '^{' | sed -n '1s/.*"run_seed":\([0-9]*\).*/\1/p')
@@ -209,6 +209,19 @@ tells() { tr '\n' ' ' <"$work/$1.txt" | grep -Eq "(SPLIT-BRAIN|Overlap in)$2"; }
 # The program's advice, in the words of make.
 in_words_of_make() { with_program_path | sed -e '/`--find [a-z-]* --find/s/ --find /,/g' -e 's/`--find \([a-z,-]*\)`/`FIND=\1`/g'; }
 
+# The target has said why a search without a finding does not pass.
+end_unless_passed() {
+    if grep -aq '^schedule: not as expected' "$work/log"; then
+        status=1
+    elif grep -aq '^schedule: not judged in full' "$work/log"; then
+        status=4
+    else
+        return 0
+    fi
+    echo "But it does not pass, for the reason above. \`$BUILD/fencepost fuzz\` of the same file says what to do."
+    exit $status
+}
+
 name_other_cases() {
     others=$("$BUILD/fencepost" run --json "$SCENARIO" 2>/dev/null | grep -o '{"case":"[^"]*' | sed 's/.*"//' |
         grep -vxF -e "$FENCEPOST_CASE" | tr '\n' ' ')
@@ -261,6 +274,7 @@ elif [ -n "$failing_seed" ]; then
 elif ! search; then
     [ "$TARGET" = language ] && subject=" to Fencepost's parser" || subject=
     echo "Nothing found in ${played:-$RUNS} inputs$subject. A sample is no proof."
+    end_unless_passed
     [ -n "$is_brief" ] || echo "Next: raise RUNS, to go on from $work/corpus."
     [ -z "$conclusion" ] || echo "$conclusion"
     exit 0

@@ -330,6 +330,13 @@ void sim_end_at(struct sim *s, ns horizon)
 
 ns sim_horizon(const struct sim *s) { return s->world->horizon; }
 
+void sim_limit_time(struct sim *s, ns most)
+{
+    s->time_most = most > s->world->now ? most : s->world->now;
+    if (s->time_most < s->world->horizon)
+        s->world->horizon = s->time_most;
+}
+
 void sim_limit_steps(struct sim *s, uint64_t steps) { s->steps_most = steps; }
 
 bool sim_in_handler(const struct sim *s) { return s->in_handler; }

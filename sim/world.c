@@ -149,6 +149,7 @@ static void begin_plan(struct sim *s)
     world_forget_states(s->world);
     s->world->horizon = plan->horizon;
     s->steps_most = plan->limits.steps;
+    s->time_most = NS_NEVER;
     s->world->model_used = plan->model_bytes;
     for (uint32_t i = 0; i < plan->n_machines; i++) {
         const struct machine_plan *m = &plan->machines[i];

@@ -258,13 +258,16 @@ static void play_calm(void)
         give_up("nothing needs to go wrong: the file's own seeded run breaks", culprit_name(space, what));
 }
 
+/* `make fuzz` takes its exit status from these words. libFuzzer's own status says only whether there was a finding. */
 static void say_unjudged(void)
 {
-    struct text why = {0};
-    if (target_list_unjudged(&search.target))
-        why = caveats_reasons(&search.target.not_judged, ALL_CAVEATS);
-    if (why.n > 0)
-        fprintf(stderr, "schedule: not judged in full: %s\n", text_c(&why));
+    struct target *t = &search.target;
+    target_note_questions(t, space->seen & target_questions(t));
+    if (!target_list_unjudged(t) || standing_of_search(&t->not_judged) == STANDING_PASSES)
+        return;
+    struct text why = caveats_reasons(&t->not_judged, ALL_CAVEATS);
+    const bool fails = standing_of_search(&t->not_judged) == STANDING_FAILS;
+    fprintf(stderr, "schedule: %s: %s\n", fails ? "not as expected" : "not judged in full", text_c(&why));
     text_free(&why);
 }
 
@@ -280,6 +283,8 @@ static void set_up(void)
     if (rediscover != NULL)
         remove_own_faults(rediscover);
     t->goal = goal_of_inputs(find_goal());
+    if (!target_predict(t))
+        give_up(problem_text[SPACE_PROBLEM], "");
     enum space_problem problem = goal_open(&t->goal, scenario, case_index, find_gates(), 0, &diags, &space, &t->wanted);
     if (problem != SPACE_OK)
         give_up(problem_text[problem], diags.n > 0 ? diags.row[0].text : "");
@@ -294,8 +299,6 @@ static void set_up(void)
     check_marks();
     register_marks();
     play_calm();
-    if (space->broken_by_phase != 0)
-        fprintf(stderr, "schedule: a rule breaks without a fault unless the nodes start together, so they do\n");
     fprintf(stderr,
             "schedule: case %s, %u candidate faults, %u events, space %016llx, %u states in an array of %zu bytes\n",
             space->c.name, space->n_offers, (unsigned)space->calm_steps, (unsigned long long)space->key,

@@ -326,7 +326,7 @@ static void say_case(struct text *l, const struct search *s)
     lines_rest(l, s->sp->c.name);
     lines_line(l);
     lines_word(l, "wanted");
-    lines_hash(l, saved_rules_key(s->o.wanted & ~s->sp->unkeyed));
+    lines_hash(l, saved_rules_key(s->sp->keyed));
     lines_u64(l, s->o.note_all);
     lines_u64(l, s->player->level);
     lines_line(l);
@@ -344,7 +344,29 @@ static void say_counts(struct text *l, const struct search *s)
     lines_number(l, "reached-at", s->reached_at);
 }
 
-/* The number of instructions, and then those that never ran. Then whether some result was not compared, and the
+/* What keeps a search without a finding from passing. A state has the place in this list as the number of its bit.
+ * Before version 13, it had only the first. */
+static const rule_set kept_seen[] = {SEEN_NOT_COMPARED, RULE_BIT(ASKS_HALF_DONE), RULE_BIT(ASKS_ENDING),
+                                     SEEN_NO_REFERENCE, SEEN_TOO_COSTLY};
+#define KEPT_SEEN (sizeof kept_seen / sizeof *kept_seen)
+
+static uint64_t seen_to_stored(rule_set seen)
+{
+    uint64_t stored = 0;
+    for (uint32_t i = 0; i < KEPT_SEEN; i++)
+        stored |= seen & kept_seen[i] ? UINT64_C(1) << i : 0;
+    return stored;
+}
+
+static rule_set seen_from_stored(uint64_t stored)
+{
+    rule_set seen = 0;
+    for (uint32_t i = 0; i < KEPT_SEEN; i++)
+        seen |= stored >> i & 1 ? kept_seen[i] : 0;
+    return seen;
+}
+
+/* The number of instructions, and then those that never ran. Then what the runs have left open, and the
  * bytes of `ran`, which say what was judged. Further lines are only for `sometimes`, and decisions. */
 static void say_reach(struct text *l, const struct search *s)
 {
@@ -357,7 +379,7 @@ static void say_reach(struct text *l, const struct search *s)
             lines_u64(l, pc);
     lines_line(l);
     lines_word(l, "judged");
-    lines_u64(l, (s->sp->seen & SEEN_NOT_COMPARED) != 0);
+    lines_u64(l, seen_to_stored(s->sp->seen));
     for (uint32_t i = 0; i < ran_bytes(&s->sp->c.model); i++)
         lines_u64(l, i - ran_left_out(&s->sp->c.model) < sizeof(struct assumed_lock) ? 0 : s->covered.ran[i]);
     lines_line(l);
@@ -498,8 +520,9 @@ static enum keep_result check_case(struct keep *k, struct reading *r, const stru
     same = same && n == strlen(s->sp->c.name) && memcmp(name, s->sp->c.name, n) == 0;
     reading_line(r, "wanted");
     uint64_t rules = reading_hash(r), warned = UINT64_C(1) << INV_NO_LOCK_FOREVER; /* a warning before the upgrade */
-    uint64_t then = (k->lacks_results ? s->o.wanted & ~RIGHT_RESULT_WANTED : s->o.wanted) & ~s->sp->unkeyed;
+    uint64_t then = k->lacks_results ? s->sp->keyed & ~RIGHT_RESULT_WANTED : s->sp->keyed;
     bool wanted = rules == saved_rules_key(then) ||
+                  (k->old_judge && rules == saved_rules_key(s->sp->keyed_if_strict)) ||
                   (k->old_key && s->sp->c.model.language > 1 && rules == saved_rules_key(then & ~warned));
     wanted = reading_u64(r, 1) == s->o.note_all && wanted;
     wanted = reading_u64(r, ABSTRACT_FINE) == s->player->level && wanted;
@@ -542,7 +565,7 @@ static void read_reach(struct reading *r, struct kept *t)
     reading_line_over(r);
     if (reading_next_is(r, "judged")) { /* since version 11 */
         reading_line(r, "judged");
-        t->seen = reading_u64(r, 1) ? SEEN_NOT_COMPARED : 0;
+        t->seen = seen_from_stored(reading_u64(r, (UINT64_C(1) << KEPT_SEEN) - 1));
         for (uint32_t i = 0; !r->bad && reading_more(r); i++) {
             const uint8_t bits = (uint8_t)reading_u64(r, UINT8_MAX);
             if (t->covered.ran != NULL && i < ran_bytes(&t->s->sp->c.model))

@@ -21,7 +21,7 @@
 #include "fuzz/search/search.h"
 
 /* Raise it when the files change, and go on reading the released formats (fuzz/tests/saved/saved_test.sh). */
-#define KEEP_VERSION 12
+#define KEEP_VERSION 13
 
 enum keep_result {
     KEEP_OK,

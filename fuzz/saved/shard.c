@@ -200,7 +200,7 @@ enum shard_result shard_begin(struct shard *r, const struct search *s, const cha
                         .meaning = scenario.meaning,
                         .key = s->sp->key,
                         .program = plan_program(&s->sp->c.model),
-                        .wanted = saved_rules_key(s->o.wanted & ~s->sp->unkeyed),
+                        .wanted = saved_rules_key(s->sp->keyed),
                         .seed = s->o.seed,
                         .samples = samples,
                         .title = escaped(title, false),

@@ -302,6 +302,24 @@ void step_strike_later(const struct space *sp, struct step step, struct sim *s)
         query_start_late(s, offer_of(sp, step.fault)->victim, step_size(sp, step));
 }
 
+/* Whether an earlier worker's sweep stands for this one's. Messages, random numbers, the retries of a majority election
+ * and replicas all go by the order of the nodes, also if these are alike. */
+static bool is_covered_by_earlier_worker(const struct space *sp, uint16_t process)
+{
+    const struct model_plan *p = &sp->c.model;
+    bool goes_by_order = p->has_node_steps || p->n_drawers > 0 || p->n_replicas > 0;
+    for (uint32_t i = 0; i < p->n_locks; i++)
+        goes_by_order |= p->locks[i].kind == LOCK_QUORUM;
+    const bool is_like_earlier_worker = sp->role[process] != process; /* `role` is the first worker that is alike */
+    return is_like_earlier_worker && !goes_by_order;
+}
+
+bool start_needs_sweep(const struct space *sp, uint16_t process)
+{
+    const bool is_worker_process = sp->role[process] != NONE16;
+    return is_worker_process && !keeps_stated_start(&sp->c, process) && !is_covered_by_earlier_worker(sp, process);
+}
+
 /* The worker, its rivals, their rivals, and so on: a process_bit() each. */
 static uint64_t group_of(const struct model_plan *p, uint16_t process)
 {

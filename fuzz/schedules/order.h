@@ -61,6 +61,8 @@ void caveats_add_orders(struct arena *arena, struct caveats *all, const struct s
 
 bool are_rivals(const struct model_plan *p, uint16_t a, uint16_t b);
 
+/* Whether an exhaustive search has to sweep the start of this process. The sweep of a worker that is alike may do. */
+bool start_needs_sweep(const struct space *sp, uint16_t process);
 /* The step that starts this worker at that time. */
 struct step start_step(const struct space *sp, uint16_t process, ns at);
 /* Whether the step moves a start by more than the nanoseconds that decide a tie. A phase is no such step. */

@@ -98,7 +98,7 @@ struct schedule schedule_mapped(const struct space *sp, const struct schedule *s
  * reached. */
 struct culprit {
     /* enum invariant; RULES + i: expectation i of the space's case; EXCUSED + i: rule i, which harmed no data;
-     * FAILS + i: an error on line i; REACHED + i: cell i */
+     * ASKS + i: the question with bit i; FAILS + i: an error on line i; REACHED + i: cell i */
     uint32_t invariant;
     name_id node;
 };
@@ -109,9 +109,11 @@ static inline bool same_culprit(struct culprit a, struct culprit b)
 bool culprit_among(const struct culprit *list, uint32_t n, struct culprit c);
 
 #define EXCUSED (UINT32_C(1) << 19)
+#define ASKS (UINT32_C(3) << 18)
 #define FAILS (UINT32_C(1) << 20)
 #define REACHED (UINT32_C(1) << 24)
-static inline bool is_excused_rule(struct culprit c) { return c.invariant >= EXCUSED && c.invariant < FAILS; }
+static inline bool is_excused_rule(struct culprit c) { return c.invariant >= EXCUSED && c.invariant < ASKS; }
+static inline bool is_question(struct culprit c) { return c.invariant >= ASKS && c.invariant < FAILS; }
 static inline bool is_error(struct culprit c) { return c.invariant >= FAILS && c.invariant < REACHED; }
 static inline bool is_reached(struct culprit c) { return c.invariant >= REACHED; }
 
@@ -122,6 +124,8 @@ static inline bool is_reached(struct culprit c) { return c.invariant >= REACHED;
 
 static inline uint64_t culprit_bit(struct culprit c)
 {
+    if (is_question(c))
+        return RULE_BIT(c.invariant - ASKS);
     return c.invariant < RULES  ? UINT64_C(1) << c.invariant
            : is_error(c)        ? ERRORS_WANTED
            : is_excused_rule(c) ? EXCUSED_WANTED
@@ -180,6 +184,7 @@ struct player {
      * a point, or would be one too many, does not. `made` has whole addresses */
     bool low_addresses;
     bool sampling;             /* see player_set_sampling() */
+    bool is_brief;             /* its runs stop at the space's `brief_end`, unless they find something */
     bool note_points;          /* keep points[] */
     bool note_states;          /* mark slots[] */
     enum abstract_level level; /* the same in all runs */

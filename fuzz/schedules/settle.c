@@ -8,6 +8,9 @@
  * A search for harm gives all of its runs a later end. Either way, faults begin only as long as the file's own run
  * lasts, and the menu stays the same, so stored schedules keep their meaning.
  *
+ * A settled run can cost five times as much. So without `--find harm`, most samples of `fuzz` are *brief*: they stop at
+ * the file's own end, and are played to the later one only if they find something.
+ *
  * A rule or line is *tied* to the file's end if a later end breaks it even without faults, as with an `at end` line
  * that counts the rounds of a loop. Tied rules are still judged at the written end. A *found file* is the scenario file
  * that is written for a finding.
@@ -183,6 +186,7 @@ bool space_settle_all(struct space *sp)
         good = keep_written_end(sp, s);
         sp->last_start = sp->settling == SETTLES_ALL ? sp->last_start : space_written_end(sp);
         sp->recovers_from = space_longest_fault(sp);
+        sp->brief_end = until_of(&sp->c);
         settle_all_at(sp, s->sp.c.sim.horizon, s->player->run->events);
     }
     player_free(p);

@@ -65,9 +65,8 @@ enum settling {
 
 #define SEEN_NOT_COMPARED (UINT64_C(1) << 60)
 #define SEEN_NO_REFERENCE (UINT64_C(1) << 59) /* see lacks_reference in struct result_verdict */
-#define SEEN_BY_ORDER (UINT64_C(1) << 58)     /* a finding was passed over: see `passes_over_order` */
 #define SEEN_TOO_COSTLY (UINT64_C(1) << 57)   /* see has_saved_effort in struct result_scope */
-static_assert(RULES <= 57, "these bits are no rule's");
+static_assert(ASKS_ENDING < 57, "these bits are no rule's or question's");
 
 /* What a search has left out of loops that go on for ever: see fuzz/exhaust/first_rounds.h. */
 struct skipped_rounds {
@@ -116,12 +115,17 @@ struct space {
     bool said;             /* `may` lines leave some of the default faults out */
     rule_set only_if_harm; /* rules whose findings count only with SEVERITY_HARM: see space_count_only_harm() */
     rule_set excusable;    /* those of them that a result may excuse, so that they count only once a run is over */
-    rule_set seen;         /* the rules by which its runs so far did harm, or left work half done; SEEN_NOT_COMPARED */
+    rule_set seen; /* the rules by which its runs so far did harm or left work half done, RUN_QUESTIONS, and SEEN_x */
     bool counts_not_compared; /* a finding with SEVERITY_NOT_COMPARED counts as one with harm does */
-    rule_set unkeyed; /* rules that released versions did not look for here, so stored searches leave them out */
-    uint64_t stops;   /* why its runs so far gave no verdict: see run_stop() */
-    struct loss_limit losses; /* the file's, until a search looks for a finding with fewer */
+    /* What names a stored search: the rules that its options ask for. Earlier versions had the second with --strict. */
+    rule_set keyed, keyed_if_strict;
+    bool overlap_needs_harm;     /* an overlap is a finding only if it is harm itself: see split_brain.h */
+    rule_set only_after_overlap; /* rules that count only in a run with an overlap */
+    uint64_t stops;              /* why its runs so far gave no verdict: see run_stop() */
+    struct loss_limit losses;    /* the file's, until a search looks for a finding with fewer */
     enum settling settling;
+    bool has_brief_samples;   /* with SETTLES_ALL: most samples stop at `brief_end` all the same. See settle.c */
+    struct until brief_end;   /* the end that the space had before */
     bool skips_history;       /* its players do not look for `linearizable` */
     bool draws_phases;        /* its samples do */
     bool draws_starts;        /* they also start workers late: see order.h */
@@ -129,6 +133,8 @@ struct space {
     bool has_orders;          /* see space_has_orders() */
     ns start_bound;           /* a worker starts at most this much later than the file says */
     uint64_t tied;            /* a process_bit() for each node whose ties `exhaust` saw go one way only */
+    bool has_swept_starts;    /* `exhaust` has tried the start times: see fuzz/exhaust/starts.h */
+    uint64_t open_starts;     /* if so: a process_bit() for each worker of which it has not tried all */
     bool lacks_cuts;          /* the links between its many nodes in C would overfill the menu; partitions stay */
     bool lacks_menu;          /* see space_new_for_replays() */
     rule_set broken_by_phase; /* the rule that phases have broken without a fault; 0: none is known */

@@ -2,6 +2,9 @@
  *
  * split_brain.h - what a search for split-brain looks for.
  *
+ * It finds a split-brain (STRONG_RULES), or an overlap that does harm. Every lease allows an overlap, so by itself that
+ * is no finding, unless the lock protects no data. The finding is then the harm, such as a stale write.
+ *
  * Even a correct election has two leaders at once, in different terms, until the old one hears of the new term. So with
  * `lead term`, such an overlap counts only if the run does harm, or if the old leader outlasts all faults.
  */
@@ -18,9 +21,20 @@ bool can_have_split_brain(const struct model_plan *p);
     "nothing leads or holds a lock, so a search cannot see a split-brain. Add the step `lead` where a node takes " \
     "over, or `acquire` a lock. `fencepost new heartbeat` prints an example"
 
-/* Gives the space its `ahead`, if the case allows it. To be called for a search that asks for split-brain, and
- * does not name one of OVERLAP_RULES besides. False: no memory. */
-bool split_brain_excuse_old_leaders(struct space *sp);
+/* Sets `overlap_needs_harm`, and gives the space its `ahead` if the case has terms. To be called for a search that asks
+ * for split-brain, and does not name one of OVERLAP_RULES besides. False: no memory. */
+bool split_brain_excuse_overlaps(struct space *sp);
+static inline bool is_mere_overlap(const struct space *sp, const struct run_finding *f)
+{
+    return sp->overlap_needs_harm && f->rule < INVARIANTS && OVERLAP_RULES >> f->rule & 1 &&
+           f->severity != SEVERITY_HARM;
+}
+bool run_has_broken(const struct run *r, rule_set rules); /* any of them, so far */
+static inline rule_set wanted_in_run(const struct space *sp, const struct run *r, rule_set wanted)
+{
+    const bool lacks_overlap = sp->only_after_overlap != 0 && !run_has_broken(r, OVERLAP_RULES);
+    return lacks_overlap ? wanted & ~sp->only_after_overlap : wanted;
+}
 static inline bool is_old_leader(const struct space *sp, uint32_t invariant)
 {
     return sp->ahead != NULL && invariant < INVARIANTS && OVERLAP_RULES >> invariant & 1;

@@ -86,12 +86,21 @@ rule_set bugs_to_fix(const struct scenario *s, uint32_t case_index, const struct
     return knows_holders(&c->model) ? rules : rules & ~(RULE_BIT(INV_OWNER_RELEASES) | RULE_BIT(INV_OWNER_EXTENDS));
 }
 
-/* It frees the case. */
-static rule_set harms_of_case(const struct goal *g, const struct compiled *c)
+/* The rules that count only where they do harm. */
+struct harms {
+    rule_set anywhere;
+    rule_set after_overlap; /* harm that the case predicts, but that a search for split-brain asks for */
+    rule_set once_strict;   /* what --strict added in earlier versions, where any `violates` excused harm */
+};
+
+static struct harms harms_of_case(const struct goal *g, const struct compiled *c)
 {
-    const rule_set harms = g->harm ? threshold_rules(c, THRESHOLD_HARM) : strict_rules(c);
-    compiled_free(c);
-    return g->merges_states ? harms & ~RULE_BIT(INV_LINEARIZABLE) : harms;
+    const rule_set judged = g->merges_states ? ~RULE_BIT(INV_LINEARIZABLE) : UINT64_MAX;
+    const rule_set all = threshold_rules(c, THRESHOLD_HARM) & judged;
+    const rule_set anywhere = g->harm ? all : unpredicted_harms(c, g->predicted) & judged;
+    const bool asks_for_harmful_overlap = asks_for_split_brain(g->rules) && !(g->signs & OVERLAP_RULES);
+    return (struct harms){anywhere, asks_for_harmful_overlap ? all & ~(anywhere | g->rules) : 0,
+                          c->violates && !g->harm ? stated_rules(c) & ~g->predicted.named : all};
 }
 
 /* Only a judge of results knows whether a loop could go on to change data. False: no memory. */
@@ -105,31 +114,53 @@ static bool find_changing_loops(struct space *sp)
 }
 
 /* False: no memory. */
-static bool prepare(const struct goal *g, struct space *sp, rule_set only_if_harm)
+static bool prepare(const struct goal *g, struct space *sp)
 {
-    space_count_only_harm(sp, only_if_harm);
-    sp->unkeyed = only_if_harm & (RULE_BIT(INV_LINEARIZABLE) | harms_only_with_same_token(sp->whole));
     if (sp->c.judge == NULL && g->rules & RULES_OF_FILE && !find_changing_loops(sp))
         return false;
-    if (asks_for_split_brain(g->rules) && !(g->signs & OVERLAP_RULES) && !split_brain_excuse_old_leaders(sp))
+    if (asks_for_split_brain(g->rules) && !(g->signs & OVERLAP_RULES) && !split_brain_excuse_overlaps(sp))
         return false;
     sp->skips_history = g->harm && g->merges_states && !(g->rules >> INV_LINEARIZABLE & 1);
-    return !(g->harm || g->strict) || space_settle_all(sp);
+    if (g->situations || g->only_rules)
+        return true;
+    if (!space_settle_all(sp))
+        return false;
+    sp->has_brief_samples = sp->recovers_from > 0 && !g->harm;
+    const bool asks_about_endings = questions_to_ask(g->predicted) >> ASKS_ENDING & 1;
+    result_look_for_endings(sp->c.judge, asks_about_endings && !(sp->c.confirmed >> DOUBT_ENDING & 1));
+    return true;
+}
+
+/* Sets what the space counts, and returns what its players are to look for. */
+static rule_set choose_wanted(const struct goal *g, struct space *sp, struct harms harms)
+{
+    const bool is_plain = g->rules == 0 && !g->harm && !g->situations;
+    const rule_set watched_for_harm = harms.anywhere & OVERLAP_RULES & ~(g->signs | sp->whole->signs);
+    const rule_set counted = is_plain ? threshold_rules(&sp->c, THRESHOLD_SEARCH) & ~watched_for_harm : g->rules;
+    const rule_set shown = ~(RULES_OF_RESULTS & sp->c.model.hidden_rules);
+    space_count_only_harm(sp, (harms.anywhere | harms.after_overlap) & ~counted);
+    sp->only_after_overlap = harms.after_overlap;
+    /* Released versions did not look for these as harm. */
+    const rule_set unkeyed = ~counted & (RULE_BIT(INV_LINEARIZABLE) | harms_only_with_same_token(sp->whole));
+    sp->keyed_if_strict = (counted | harms.once_strict) & shown & ~unkeyed;
+    sp->keyed = g->harm ? sp->keyed_if_strict : counted & shown;
+    return (counted | harms.anywhere | harms.after_overlap) & shown;
 }
 
 enum space_problem goal_open(const struct goal *g, const struct scenario *s, uint32_t case_index, uint32_t without,
                              uint32_t put_back, struct diags *diags, struct space **out, uint64_t *wanted)
 {
-    const bool is_plain = g->rules == 0 && !g->harm && !g->situations;
-    rule_set harms = 0;
-    if (g->harm || g->strict) {
+    struct harms harms = {0};
+    if (!g->situations && !g->only_rules) {
         const struct compiled *c = scenario_compile(s, case_index, without, put_back, diags);
         if (c == NULL)
             return diags->no_memory ? SPACE_NO_MEMORY : SPACE_PROBLEM;
         harms = harms_of_case(g, c);
+        compiled_free(c);
     }
-    rule_set signs = g->signs | signs_among(g->rules) | (harms & OVERLAP_RULES);
-    if (is_plain || harms & RIGHT_RESULT_WANTED)
+    const bool is_plain = g->rules == 0 && !g->harm && !g->situations;
+    rule_set signs = g->signs | signs_among(g->rules) | (harms.anywhere & OVERLAP_RULES);
+    if (is_plain || (harms.anywhere | harms.after_overlap) & RIGHT_RESULT_WANTED)
         signs |= RIGHT_RESULT_WANTED;
     enum space_problem problem = space_new(s, case_index, without, put_back, signs, diags, out);
     if (problem == SPACE_TOO_MUCH && g->faults_given)
@@ -137,18 +168,15 @@ enum space_problem goal_open(const struct goal *g, const struct scenario *s, uin
     if (problem != SPACE_OK)
         return problem;
     struct space *sp = *out;
-    const rule_set watched_for_harm = harms & OVERLAP_RULES & ~(g->signs | sp->whole->signs);
-    const rule_set counted = is_plain ? threshold_rules(&sp->c, THRESHOLD_SEARCH) & ~watched_for_harm : g->rules;
-    *wanted = (counted | harms) & ~(RULES_OF_RESULTS & sp->c.model.hidden_rules);
+    *wanted = choose_wanted(g, sp, harms);
     sp->draws_phases = g->phases && space_has_phases(sp);
     sp->draws_starts = g->phases;
-    sp->passes_over_order = g->phases && (!g->strict || sp->c.confirmed >> DOUBT_TOGETHER & 1);
+    sp->passes_over_order = sp->c.confirmed >> DOUBT_TOGETHER & 1;
     sp->settling = SETTLES_FINDINGS;
     const bool has_end = sp->c.n_random_lines == 0 || !has_end_line(&sp->c) || !(*wanted & RULES_OF_FILE) ||
                          space_end_as_seeded(sp,
                                              scenario_compile(s, case_index, without, put_back, &(struct diags){0}));
-    if (has_end && prepare(g, sp, harms & ~counted) &&
-        (!sp->draws_phases || g->strict || phases_try_alone(sp, *wanted)))
+    if (has_end && prepare(g, sp))
         return SPACE_OK;
     space_free(sp);
     *out = NULL;
@@ -167,4 +195,19 @@ const struct compiled *target_as_written(const struct target *t)
     struct diags diags = {0};
     return scenario_compile(t->written, (uint32_t)scenario_case_find(t->written, t->name), t->without, t->put_back,
                             &diags);
+}
+
+bool target_predict(struct target *t)
+{
+    if (!scenario_case_violates(t->written, (uint32_t)scenario_case_find(t->written, t->name)))
+        return true;
+    const struct compiled *c = target_as_written(t);
+    const bool good = c != NULL && prediction_of_case(c, &t->goal.predicted);
+    compiled_free(c);
+    return good;
+}
+
+rule_set target_questions(const struct target *t)
+{
+    return t->goal.situations || t->goal.only_rules ? 0 : questions_to_ask(t->goal.predicted);
 }

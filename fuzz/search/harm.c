@@ -7,10 +7,6 @@
 #include "fuzz/exhaust/explore.h"
 #include "fuzz/workers/interrupt.h"
 
-#define SECOND_SHARE 64          /* the second search gets this part of the first one's events, */
-#define SECOND_STEPS_LEAST 50000 /* and at least so many */
-#define SWEEP_WORK_LEAST 1000000 /* the same after `exhaust`, which should come to the end of a small design */
-
 static bool goes_on(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps)
 {
     (void)context, (void)bound, (void)thousandths, (void)steps;
@@ -78,7 +74,8 @@ bool search_for_harm(struct harm_search *h, const struct target *first)
     t->goal.signs = 0;
     t->goal.two_leaders = false;
     t->goal.harm = !h->by_name;
-    t->goal.phases = first->sp->draws_starts && first->sp->broken_by_phase == 0;
+    t->goal.only_rules = h->by_name;
+    t->goal.phases = first->sp->draws_starts;
     t->goal.merges_states |= !(h->rules >> INV_LINEARIZABLE & 1) || first->wanted >> INV_LINEARIZABLE & 1;
     if (goal_open(&t->goal, t->scenario, t->case_index, first->sp->c.without, first->sp->c.put_back, &diags, &t->sp,
                   &t->wanted) != SPACE_OK)
@@ -86,48 +83,4 @@ bool search_for_harm(struct harm_search *h, const struct target *first)
     t->wanted &= h->rules;
     return try_suspect(h) && (h->found || h->work == 0 || try_all(h)) &&
            (h->found || h->schedules == 0 || try_samples(h));
-}
-
-/* The rules that may only seem to do harm in the runs of this space. */
-static rule_set uncertain_rules(const struct space *sp)
-{
-    const rule_set judged_at_end = RULES_OF_FILE | RULES_OF_WAITING | RULE_BIT(INV_NO_LOST_JOB) |
-                                   RULE_BIT(INV_NO_LOST_ACK);
-    return rules_excused_by(WITH_ONLY_RESULT) | (space_cuts_runs(sp) ? judged_at_end : 0);
-}
-
-struct uncounted find_uncounted(const struct target *target, const struct search_options *how, uint32_t faults,
-                                uint64_t steps)
-{
-    const struct space *sp = target->sp;
-    const rule_set uncounted = threshold_rules(&sp->c, THRESHOLD_HARM) & ~target->wanted & ~sp->c.model.hidden_rules;
-    const rule_set unwatched = (target->goal.rules == 0 && !target->goal.harm) || target->is_resumed ? uncounted : 0;
-    const rule_set suspected = sp->seen & uncounted;
-    rule_set harms = suspected & ~uncertain_rules(sp), others = sp->seen;
-    struct harm_search h = {.seed = how->seed, .memory = how->memory, .rules = suspected | unwatched};
-    if (faults == NONE32) {
-        h.schedules = UINT64_MAX;
-        h.steps = SECOND_STEPS_LEAST + steps / SECOND_SHARE;
-    } else {
-        h.faults = faults;
-        h.work = SWEEP_WORK_LEAST + steps / SECOND_SHARE;
-    }
-    if (harms == 0 && (h.rules != 0 || target->is_resumed) && sp->calm_steps > 0 && !interrupted()) {
-        const bool good = search_for_harm(&h, target);
-        harms = h.found ? culprit_bit(h.finding.culprit) : 0;
-        others |= good && h.target.sp != NULL ? h.target.sp->seen : 0;
-        target->sp->seen |= others & (SEEN_NO_REFERENCE | SEEN_TOO_COSTLY); /* a saved search does not keep these */
-        target_close(&h.target);
-        if (!good)
-            return (struct uncounted){.no_memory = true};
-    }
-    if (harms != 0)
-        return (struct uncounted){SEVERITY_HARM, .rules = harms};
-    if (others & SEEN_NOT_COMPARED)
-        return (struct uncounted){SEVERITY_NOT_COMPARED, .rules = RIGHT_RESULT_WANTED};
-    if (others & WHOLE_WORK_WANTED & ~target->wanted)
-        return (struct uncounted){SEVERITY_HALF_DONE, .rules = WHOLE_WORK_WANTED};
-    if (suspected != 0 && !h.is_complete)
-        return (struct uncounted){SEVERITY_BROKEN_PROMISE, .rules = suspected};
-    return (struct uncounted){SEVERITY_NONE, .rules = faults != NONE32 && !h.is_complete ? unwatched : 0};
 }

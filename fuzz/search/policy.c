@@ -9,10 +9,11 @@
  */
 #include "fuzz/search/policy.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "fuzz/exhaust/starts.h"
 #include "fuzz/exhaust/ties.h"
-#include "fuzz/schedules/phases.h"
 #include "fuzz/schedules/split_brain.h"
 #include "fuzz/shrink/convert.h"
 #include "fuzz/shrink/parts.h"
@@ -87,38 +88,67 @@ void policy_close(struct case_search *k)
 
 /* --- the file's own run ---------------------------------------------------------------------------------------- */
 
-static bool is_mere_overlap(const struct target *t, struct culprit c)
+/* The rules that people should see first. 0: all are as good. */
+static rule_set preferred_rules(const struct target *t)
 {
-    return asks_for_split_brain(t->goal.rules) && culprit_bit(c) & OVERLAP_RULES;
+    if (t->goal.harm)
+        return 0;
+    return asks_for_split_brain(t->goal.rules) ? t->goal.rules & ~OVERLAP_RULES : t->goal.rules;
 }
 
-/* An overlap is only noted in *what, for a later seed may have a split-brain. */
+static bool is_second_choice(const struct target *t, struct culprit c)
+{
+    return preferred_rules(t) != 0 && !(culprit_bit(c) & preferred_rules(t));
+}
+
+static bool is_asked(const struct case_search *k, uint32_t question)
+{
+    for (uint32_t i = 0; i < k->n_asked; i++)
+        if (k->asked[i].question == question)
+            return true;
+    return false;
+}
+
+static void ask_about_seed(struct case_search *k, const struct run *r, uint64_t seed)
+{
+    for (rule_set left = r->judgement.questions & target_questions(&k->target); left != 0; left &= left - 1)
+        if (!is_asked(k, lowest_bit(left)))
+            k->asked[k->n_asked++] = (struct asked){lowest_bit(left), ASKED_BY_SEED, .seed = seed};
+}
+
+/* A second choice is only noted in *what, for a later seed may have a better finding. */
 static enum round_end try_seed(struct case_search *k, uint64_t seed, struct culprit *what)
 {
     struct target *t = &k->target;
     struct search_coverage *covered = k->search != NULL ? &k->search->covered : &(struct search_coverage){0};
     show_progress(k, NULL);
     scenario_set_seed(t->written, &seed);
-    struct run *r = REPLAY(CASE_TO_FREE(target_as_written(t)), .rules = JUDGED_AS_SEARCH(&t->sp->c),
+    struct run *r = REPLAY(CASE_TO_FREE(target_as_written(t)),
+                           .rules = JUDGED_AS_SEARCH(&t->sp->c, .asks_about_ending = true),
                            .reads = {.what = FOR_FINDINGS, .ran = covered->ran});
     scenario_set_seed(t->written, NULL);
     if (r == NULL)
         return ROUND_NO_MEMORY;
-    t->seeds++;
+    if (t->seeds++ == 0 && run_stop(r) != 0) /* that is the file's own run. The others are samples, and only counted */
+        target_note(t, CAVEAT_STOPPED);
     t->seed_stops |= run_stop(r);
+    ask_about_seed(k, r, seed);
     caveats_add_run(&t->sp->arena, &t->not_judged, r, CAVEAT_BIT(CAVEAT_NO_WORKER));
     covered->runs++;
     covered->handovers += query_handed_over(r->sim) ? 1 : 0;
     covered->decided += query_first_decider(r->sim) != NONE16;
     sometimes_count(r->sim, covered->sometimes);
-    const struct run_finding *f = wanted_finding(r, t->sp, t->wanted);
-    const bool is_news = f != NULL && !(is_mere_overlap(t, *what) && OVERLAP_RULES >> f->rule & 1);
+    const struct run_finding *f = wanted_finding(r, t->sp, t->wanted & preferred_rules(t));
+    if (f == NULL && k->end != ROUND_FOUND)
+        f = wanted_finding(r, t->sp, t->wanted);
+    const bool is_news = f != NULL;
     if (is_news) {
         *what = (struct culprit){f->rule < RULES ? f->rule : f->rule == RULE_ERROR ? FAILS : RULES, NONE16};
         k->failing_seed = seed;
+        k->end = ROUND_FOUND;
     }
     run_free(r);
-    return is_news && !is_mere_overlap(t, *what) ? ROUND_FOUND : ROUND_MORE;
+    return is_news && !is_second_choice(t, *what) ? ROUND_FOUND : ROUND_MORE;
 }
 
 /* Whether all nodes in C die. A search for another rule than `assertion` then has nothing to judge. */
@@ -163,6 +193,7 @@ enum round_end policy_play_own_run(struct case_search *k, struct culprit *what)
     if (c == NULL)
         return ROUND_NO_MEMORY;
     *what = (struct culprit){RULES, NONE16};
+    k->end = ROUND_MORE; /* until a seed fails */
     if (plan_is_opaque(&c->model))
         try_servers(t);
     if (has_own_run && c->n_expectations > t->sp->c.n_expectations && (t->without | t->put_back) == 0)
@@ -177,8 +208,8 @@ enum round_end policy_play_own_run(struct case_search *k, struct culprit *what)
         if (k->samples == 0 || sample_hash(k->how.seed, i) % k->samples - k->how.first_swarm < k->how.schedules)
             end = try_seed(k, (c->sim.seed + (k->how.seed - 1) * seeds + i) & INT64_MAX, what); /* by --seed too */
     compiled_free(c);
-    if (end == ROUND_MORE && is_mere_overlap(t, *what))
-        end = ROUND_FOUND;
+    if (end == ROUND_MORE)
+        end = k->end;
     return t->sp->arena.failed ? ROUND_NO_MEMORY : end;
 }
 
@@ -256,27 +287,6 @@ static void sweep_singles(struct case_search *k, uint64_t played_before)
     s->finding = (struct discovery){x.schedule, x.culprit, x.at, s->played, ARM_SINGLE, 0};
 }
 
-/* Discards a finding that needs only other start times (phases.h) and no fault. The few phases that were tried
- * before the search may have missed that. */
-static void pass_over_phases(struct case_search *k)
-{
-    struct search *s = k->search;
-    struct schedule timing = {.n = 0};
-    if (k->end != ROUND_FOUND || k->target.goal.strict || !schedule_has_phase(s->sp, &s->finding.schedule))
-        return;
-    for (uint32_t i = 0; i < s->finding.schedule.n; i++)
-        if (step_is_phase(s->sp, s->finding.schedule.row[i]))
-            timing.row[timing.n++] = s->finding.schedule.row[i];
-    if (!player_play(s->player, &timing)) {
-        k->end = ROUND_NO_MEMORY;
-    } else if (s->player->found) {
-        phases_give_up(s->player);
-        search_forget_copies(s);
-        s->found = false;
-        k->end = ROUND_MORE;
-    }
-}
-
 /* Until something is found, or with `keeps_going` to the end. */
 static void play_rounds(struct case_search *k)
 {
@@ -285,7 +295,6 @@ static void play_rounds(struct case_search *k)
     while (!interrupted() && !k->timed_out && (k->save == NULL || k->save(k, false))) {
         const uint64_t played = k->search->played;
         k->end = search_round(k->search);
-        pass_over_phases(k);
         sweep_singles(k, played);
         show_progress(k, NULL);
         k->timed_out = !has_time(k, 0, 0, 0);
@@ -354,22 +363,22 @@ static enum round_end search_again(const struct case_search *k, struct search_op
 
 bool policy_prefer_strong(struct case_search *k, struct player *p, struct discovery *d)
 {
-    const rule_set wanted = p->wanted;
+    const rule_set wanted = p->wanted, preferred = preferred_rules(&k->target);
     struct search_options how = k->how;
-    how.wanted = STRONG_RULES;
+    how.wanted = preferred;
     how.narrow = true;
-    how.schedules = how.schedules < STRONG_SCHEDULES ? how.schedules : STRONG_SCHEDULES;
+    if (asks_for_split_brain(k->target.goal.rules) && how.schedules > STRONG_SCHEDULES)
+        how.schedules = STRONG_SCHEDULES;
     bool good = true;
-    if (is_mere_overlap(&k->target, d->culprit)) {
-        p->wanted = STRONG_RULES;
+    if (is_second_choice(&k->target, d->culprit)) {
+        p->wanted = preferred;
         good = player_play(p, &d->schedule);
         if (p->found)
             *d = (struct discovery){p->made, p->culprit, p->found_at, d->after, d->arm, d->number};
         else if (good && how.schedules > 0)
             good = search_again(k, how, d, &k->tried_strong) != ROUND_NO_MEMORY;
     }
-    p->wanted = asks_for_split_brain(k->target.goal.rules) && culprit_bit(d->culprit) & STRONG_RULES ? STRONG_RULES
-                                                                                                     : wanted;
+    p->wanted = culprit_bit(d->culprit) & preferred ? preferred : wanted;
     return good;
 }
 
@@ -415,7 +424,16 @@ void policy_search(struct case_search *k)
     prefer_ordinary(k);
 }
 
-/* A split-brain comes before an overlap. If no harm is proved, a schedule that may do harm is the finding. */
+static void explore_with_starts(struct space *sp, const struct explore_options *o, struct explored *out)
+{
+    explore(sp, o, out);
+    if (out->found || out->end == EXPLORE_STOPPED || out->end == EXPLORE_NO_MEMORY)
+        return;
+    sp->open_starts |= explore_starts(sp, o, out);
+    sp->has_swept_starts = true;
+}
+
+/* A preferred rule comes before any other. If no harm is proved, a schedule that may do harm is the finding. */
 void policy_exhaust(struct case_search *k, const struct explore_options *o, struct explored *out)
 {
     struct space *sp = k->target.sp;
@@ -430,13 +448,14 @@ void policy_exhaust(struct case_search *k, const struct explore_options *o, stru
     watched.ties = ties_begin(&ties, sp);
     out->end = EXPLORE_NO_MEMORY;
     if (!sp->arena.failed)
-        explore(sp, &watched, out);
+        explore_with_starts(sp, &watched, out);
     sp->tied = ties_nodes(&ties, sp);
     k->timed_out |= time_is_up();
     struct explore_options further = *o;
-    if (out->found && is_mere_overlap(&k->target, out->culprit)) {
-        further.wanted = STRONG_RULES;
-        further.work = further.first_work = STRONG_WORK;
+    if (out->found && is_second_choice(&k->target, out->culprit)) {
+        further.wanted = preferred_rules(&k->target);
+        if (asks_for_split_brain(k->target.goal.rules))
+            further.work = further.first_work = STRONG_WORK;
     } else if (!out->found && sp->seen & SEEN_NOT_COMPARED && sp->excusable != 0) {
         sp->counts_not_compared = true;
     } else {
@@ -448,28 +467,77 @@ void policy_exhaust(struct case_search *k, const struct explore_options *o, stru
         *out = again;
 }
 
-/* Even without --strict, a search does not pass if it has judged nothing, or not the harm that it was asked for. */
-enum strict_result policy_conclude(struct case_search *k, const struct explored *x)
+/* --- a search without a finding ------------------------------------------------------------------------------- */
+
+/* Repeats the search for this question alone. ROUND_FOUND: *d raises it. ROUND_DONE: the same runs were played, and
+ * none counts, as when only a late tie has raised it. */
+static enum round_end search_for_question(struct case_search *k, const struct explore_options *exhausted,
+                                          uint32_t question, struct discovery *d)
+{
+    if (exhausted == NULL) {
+        struct search_options how = k->search->o;
+        uint64_t played = 0;
+        how.wanted = RULE_BIT(question);
+        how.schedules = k->search->played > 0 ? k->search->played : 1;
+        const enum round_end end = search_again(k, how, d, &played);
+        const bool is_same_search = played == how.schedules && !k->timed_out && k->save == NULL;
+        return end == ROUND_BUDGET && is_same_search ? ROUND_DONE : end;
+    }
+    struct explore_options o = *exhausted;
+    struct explored x;
+    o.wanted = RULE_BIT(question);
+    o.harm_first = false;
+    explore_with_starts(k->target.sp, &o, &x);
+    *d = (struct discovery){.schedule = x.schedule, .culprit = x.culprit};
+    if (x.found)
+        return ROUND_FOUND;
+    if (x.end == EXPLORE_NO_MEMORY)
+        return ROUND_NO_MEMORY;
+    return x.end == EXPLORE_COMPLETE ? ROUND_DONE : ROUND_BUDGET;
+}
+
+/* False: no memory. */
+static bool shrink_question(const struct case_search *k, const struct discovery *d, struct schedule *out)
+{
+    struct shrink_options briefly = k->shrinks;
+    briefly.steps = briefly.brief_steps = BRIEF_STEPS_LEAST;
+    struct player *p = player_new(k->target.sp, culprit_bit(d->culprit));
+    struct shrunk *z = malloc(sizeof *z);
+    begin_shrinking(k, d->culprit);
+    const bool good = p != NULL && z != NULL && shrink(p, &d->schedule, d->culprit, &briefly, z);
+    if (good)
+        *out = z->schedule;
+    free(z);
+    player_free(p);
+    return good;
+}
+
+/* False: no memory. */
+static bool ask(struct case_search *k, const struct explore_options *exhausted, uint32_t question)
+{
+    struct discovery d;
+    const enum round_end end = search_for_question(k, exhausted, question, &d);
+    if (end == ROUND_DONE || end == ROUND_NO_MEMORY)
+        return end == ROUND_DONE;
+    struct asked *asked = &k->asked[k->n_asked++];
+    *asked = (struct asked){.question = question, .by = end == ROUND_FOUND ? ASKED_BY_SCHEDULE : ASKED_WITHOUT_RUN};
+    return end != ROUND_FOUND || shrink_question(k, &d, &asked->schedule);
+}
+
+bool policy_conclude(struct case_search *k, const struct explore_options *exhausted)
 {
     struct target *t = &k->target;
-    const bool has_stops = x == NULL && plan_is_opaque(&t->sp->c.model) && k->search->errors > 0;
-    caveat_set never_pass = CAVEAT_BIT(CAVEAT_UNANSWERED) | CAVEAT_BIT(CAVEAT_ALL_DIE) |
-                            (t->goal.harm ? CAVEAT_BIT(CAVEAT_RESULT_OPEN) | CAVEAT_BIT(CAVEAT_NO_REFERENCE) : 0);
-    if (has_stops)
+    /* A sample that stops at a limit is only counted, unless no other was judged. */
+    if (exhausted == NULL && k->search->errors > 0 && k->search->errors == k->search->played)
         target_note(t, CAVEAT_STOPPED);
-    if (has_stops && k->search->errors == k->search->played)
-        never_pass |= CAVEAT_BIT(CAVEAT_STOPPED);
-    if (!t->goal.situations)
-        k->uncounted = find_uncounted(t, &k->how, x != NULL ? x->bound : NONE32,
-                                      x != NULL ? x->steps : k->search->steps);
-    if (k->uncounted.severity == SEVERITY_NOT_COMPARED)
-        target_note(t, CAVEAT_RESULT_OPEN);
-    if (k->uncounted.severity == SEVERITY_HARM && !t->goal.strict) /* else the case has predicted it */
-        target_note(t, CAVEAT_UNCOUNTED_HARM);
-    k->uncounted.no_memory |= !target_list_unjudged(t);
-    if (t->goal.strict)
-        return strict_answer(&t->not_judged);
-    return caveats_count(&t->not_judged, never_pass) > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE;
+    if (!target_list_unjudged(t))
+        return false;
+    for (rule_set left = t->sp->seen & target_questions(t); left != 0; left &= left - 1)
+        if (!is_asked(k, lowest_bit(left)) && !ask(k, exhausted, lowest_bit(left)))
+            return false;
+    for (uint32_t i = 0; i < k->n_asked; i++)
+        target_note_questions(t, RULE_BIT(k->asked[i].question));
+    return !t->sp->arena.failed;
 }
 
 /* --- shrinking ------------------------------------------------------------------------------------------------- */

@@ -3,12 +3,17 @@
  * policy.h - the way through the search of one case, for `fuzz`, --state, shards, `exhaust` and libFuzzer:
  *
  *     play the file's own run -> search -> choose a finding -> shrink it
+ *                                      '-> without a finding: find a run for each question
  *
  * A command fills in the budget, and prints what comes of each stage. Nothing here prints.
  *
  * The first violation found is not always the best to show, so "choose" may search on for a better one (ranking.h). In
  * a search for split-brain, an *overlap* (OVERLAP_RULES) is two holders or leaders at once, which a correct lease can
- * have too. A split-brain (STRONG_RULES) never happens in a correct lock or election, and so is preferred.
+ * have too. A split-brain (STRONG_RULES) never happens in a correct lock or election, and so is preferred. Likewise,
+ * what --find names is preferred to other harm.
+ *
+ * A question (scenarios/src/runner/passing.h) must not stop the search for harm. So the search only notes that some run
+ * has raised it. If it finds nothing else, it is repeated with that question as its finding.
  */
 #ifndef FENCEPOST_FUZZ_POLICY_H
 #define FENCEPOST_FUZZ_POLICY_H
@@ -20,6 +25,15 @@
 #include "fuzz/workers/interrupt.h"
 
 #define PROOF_STEPS (UINT64_C(20) * 1000000) /* events of a proof that a finding is minimal, unless --steps says */
+
+/* An open question, and a run that raises it. */
+struct asked {
+    uint32_t question;                                               /* ASKS_x */
+    enum { ASKED_WITHOUT_RUN, ASKED_BY_SCHEDULE, ASKED_BY_SEED } by; /* without a run: the time ran out */
+    struct schedule schedule;
+    uint64_t seed;
+};
+#define ASKED_MAX 2
 
 struct case_search {
     struct target target;
@@ -36,8 +50,9 @@ struct case_search {
     struct search *search; /* NULL: it takes no samples */
     enum round_end end;
     uint64_t failing_seed;
-    uint64_t tried_strong; /* schedules that broke none of STRONG_RULES, after an overlap was found */
-    struct uncounted uncounted;
+    uint64_t tried_strong; /* schedules that broke none of the preferred rules, after another finding */
+    uint32_t n_asked;
+    struct asked asked[ASKED_MAX];
     bool timed_out;
     uint32_t sweeps; /* how many exhaustive searches of single faults were started */
     bool swept_all;  /* the last of them was complete */
@@ -55,12 +70,12 @@ enum round_end policy_play_own_run(struct case_search *k, struct culprit *what);
 void policy_search(struct case_search *k);
 /* The same for all schedules within a bound. */
 void policy_exhaust(struct case_search *k, const struct explore_options *o, struct explored *out);
-/* With --find split-brain, replaces an overlap by a finding of STRONG_RULES, if its own run has one, or else a further
+/* Replaces an overlap, or harm that --find does not name, by a finding of the preferred rules, if its own run has one, or else a further
  * search within the budget. The player then wants only those rules. False: no memory. */
 bool policy_prefer_strong(struct case_search *k, struct player *p, struct discovery *d);
-/* For a search without a finding: completes `uncounted` and the target's `not_judged`, and says whether it passes.
- * x: NULL if it took samples. */
-enum strict_result policy_conclude(struct case_search *k, const struct explored *x);
+/* For a search without a finding: completes `asked` and the target's `not_judged`, from which standing_of_search()
+ * follows. exhausted: the options of policy_exhaust(); NULL: it took samples. False: no memory. */
+bool policy_conclude(struct case_search *k, const struct explore_options *exhausted);
 
 /* These shrink a finding into *z. Where *d is not const, a finding that people should see first may replace it. False:
  * no memory. */

@@ -58,7 +58,12 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
                       rules_hidden_by_servers(&sp->c, target->goal.rules | c->required, target->ran));
     caveats_add_sometimes(arena, all, &c->model, target->sometimes);
     if (!sp->draws_phases)
-        caveats_add_phases(arena, all, c, sp->broken_by_phase != 0 ? CAVEAT_START_TOGETHER : CAVEAT_PHASES_SKIPPED);
+        caveats_add_phases(arena, all, c, CAVEAT_PHASES_SKIPPED);
+    for (uint32_t i = 0; i < sp->c.sim.n_processes; i++)
+        if (sp->open_starts & process_bit(i))
+            caveats_add(
+                arena, all,
+                (struct caveat){CAVEAT_OPEN_STARTS, .name = sp->c.sim.names->text[sp->c.sim.processes[i].name]});
     uint64_t in_written_order = sp->tied;
     for (uint16_t i = 0; !sp->draws_starts && i < (uint16_t)sp->c.sim.n_processes; i++)
         in_written_order |= has_different_rival(sp, i) ? process_bit(i) : 0;
@@ -103,16 +108,24 @@ bool target_list_unjudged(struct target *t)
         if (caveat_table[all.list.row[i].kind].reason != NULL &&
             (asks_for_result || all.list.row[i].kind != CAVEAT_NOT_COMPARED))
             caveats_add(arena, &t->not_judged, all.list.row[i]);
-    if (t->seed_stops != 0)
-        target_note(t, CAVEAT_STOPPED);
     if (t->sp->seen & SEEN_NOT_COMPARED)
         target_note(t, CAVEAT_RESULT_OPEN);
     return !arena->failed;
 }
 
-enum strict_result strict_answer(const struct caveats *not_judged)
+void target_note_questions(struct target *t, rule_set questions)
 {
-    if (caveats_count(not_judged, CAVEAT_BIT(CAVEAT_FALSE_LINE)) > 0)
-        return STRICTLY_FALSE;
-    return not_judged->list.n > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE;
+    if (questions >> ASKS_HALF_DONE & 1)
+        target_note(t, CAVEAT_HALF_DONE);
+    if (questions >> ASKS_ENDING & 1)
+        target_note(t, CAVEAT_ENDING);
+}
+
+enum case_standing standing_of_search(const struct caveats *not_judged)
+{
+    const caveat_set questions = CAVEAT_BIT(CAVEAT_HALF_DONE) | CAVEAT_BIT(CAVEAT_ENDING);
+    return standing_of((struct case_facts){.has_harm = caveats_count(not_judged, CAVEAT_BIT(CAVEAT_UNCOUNTED_HARM)) > 0,
+                                           .fails_anyway = caveats_count(not_judged, CAVEAT_BIT(CAVEAT_FALSE_LINE)) > 0,
+                                           .has_question = caveats_count(not_judged, questions) > 0,
+                                           .is_unjudged = caveats_count(not_judged, ~questions) > 0});
 }

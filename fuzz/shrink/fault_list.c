@@ -17,17 +17,24 @@
 #define REDUCE_EVENTS 300000000 /* about half a minute */
 #define LINE_BYTES 4096
 
+static bool is_excused_overlap(const struct run *r, const struct space *sp, const struct run_finding *f)
+{
+    if (blames_old_leader(sp, r, f->rule))
+        return is_passing_overlap(r, &r->violation[f->violation]);
+    return is_mere_overlap(sp, f);
+}
+
 const struct run_finding *wanted_finding(const struct run *r, const struct space *sp, rule_set wanted)
 {
     const struct run_finding *worst = NULL;
+    wanted = wanted_in_run(sp, r, wanted);
     for (uint32_t i = 0; i < r->n_violations && asks_for_split_brain(wanted); i++)
         if (STRONG_RULES & ~sp->only_if_harm & RULE_BIT(r->violation[i].invariant))
             wanted &= ~OVERLAP_RULES;
     for (const struct run_finding *f = r->judgement.finding; f < r->judgement.finding + r->judgement.n; f++) {
         if (!(wanted >> f->rule & 1) || (sp->only_if_harm >> f->rule & 1 && f->severity != SEVERITY_HARM))
             continue;
-        if (f->violation == NONE32 ? f->severity != SEVERITY_HARM
-                                   : is_old_leader(sp, f->rule) && is_passing_overlap(r, &r->violation[f->violation]))
+        if (f->violation == NONE32 ? f->severity != SEVERITY_HARM : is_excused_overlap(r, sp, f))
             continue;
         if (worst == NULL || f->severity > worst->severity)
             worst = f;

@@ -746,7 +746,7 @@ int design_status(const struct checked *k, uint32_t i)
     const bool trusts_case = !k->o->must_be_safe;
     const bool has_harm = v.kind == DESIGN_NOT_SAFE && design_worst(d) == CELL_HARM;
     const bool fails_strictly = v.fails && !has_harm && !(trusts_case && k->predicts_failure[i]);
-    const enum standing standing = standing_of(
+    const enum case_standing standing = standing_of(
         (struct case_facts){.has_harm = has_harm,
                             .predicts_harm = trusts_case && k->predicts_harm[i],
                             .fails_anyway = fails_strictly || (k->o->must_be_safe && v.kind == DESIGN_NO_HARM_FOUND),

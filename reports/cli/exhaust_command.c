@@ -39,7 +39,8 @@ static bool tick(void *context, uint32_t bound, uint32_t thousandths, uint64_t s
 static void add_end(struct text *t, const struct exhausted *e)
 {
     const struct explored *x = &e->x;
-    SAY(t, "[?Nothing found" IN_CASES ". |Undecided" IN_CASES ": ]", x->end == EXPLORE_COMPLETE);
+    SAY(t, "[?Nothing [?else ]found" IN_CASES ". |Undecided" IN_CASES ": ]", x->end == EXPLORE_COMPLETE,
+        e->cs.n_asked > 0);
     switch (x->end) {
     case EXPLORE_FOUND: return;
     case EXPLORE_COMPLETE:
@@ -91,6 +92,8 @@ static void add_sweeps(struct text *t, const struct exhausted *e)
             "  [?A|The last] fault had every length at every event. Between events it had every start, but "
             "only its shortest and longest length.\n",
             e->x.bound == 1);
+    SAY(t, "[?  With no fault, each worker also had every start up to {:duration} later.\n]", sp->has_swept_starts,
+        sp->start_bound);
     if (e->x.bound > 1)
         text_add(
             t,
@@ -166,7 +169,8 @@ static void answer_limits_of_complete(const struct exhausted *e)
         answer_add(ANSWER_UNDECIDED, name, PHRASE("some results were not compared"));
     if (n_grantable(&sp->c.model) > (sp->c.model.leadership != 0) || sp->c.model.n_replicas > 0)
         answer_add(ANSWER_NOT_TRIED, name,
-                   PHRASE("other start times[? and link delays] than the file's own", sp->c.model.n_replicas > 0));
+                   PHRASE("faults with other start times than the file's own[?, and other link delays]",
+                          sp->c.model.n_replicas > 0));
     if (sp->at_most < e->o->look.faults)
         answer_add(ANSWER_NOT_TRIED, name, PHRASE("more than {#fault|faults} in a run (by `at most`)", sp->at_most));
 }
@@ -177,9 +181,10 @@ static void add_exhausted(struct text *t, const struct exhausted *e)
     const struct explored *x = &e->x;
     struct text verdict = {0};
     add_end(&verdict, e);
-    looking_add_seen(t, &e->cs.target, e->o, e->cs.uncounted);
+    looking_add_open(t, &e->cs, e->o, SEVERITY_NONE);
     answer_add(ANSWER_VERDICT, e->cs.target.name, PHRASE("{}.", verdict));
-    answer_add(ANSWER_NEXT, e->cs.target.name, next_step(e));
+    if (e->cs.n_asked == 0 || x->end != EXPLORE_COMPLETE)
+        answer_add(ANSWER_NEXT, e->cs.target.name, next_step(e));
     add_counts(t, e);
     for (uint32_t left = excused_any(e->cs.target.sp->c.model.excused); left != 0; left &= left - 1)
         SAY(t, "  Some runs passed by the excuse {}: {}.\n", excuse_table[lowest_bit(left)].name,
@@ -249,7 +254,7 @@ static void json_exhausted(struct text *t, const struct exhausted *e)
     JSON_FIELDS(t, "undecided", x->undecided, "excused", x->excused);
     excuses_json(t, excused_any(e->cs.target.sp->c.model.excused));
     text_key_bool(t, "cuts_runs_short", cuts_runs(e));
-    looking_add_seen(t, &e->cs.target, e->o, e->cs.uncounted);
+    looking_add_open(t, &e->cs, e->o, SEVERITY_NONE);
     looking_json_limits(t, &e->cs.target);
 }
 
@@ -269,9 +274,11 @@ static void add_statement(struct text *t, const struct exhausted *e)
 }
 
 /* Nothing was found. */
-static int put_statement(struct exhausted *e)
+static int put_statement(struct exhausted *e, const struct explore_options *how)
 {
-    looking_leave_status(policy_conclude(&e->cs, &e->x));
+    if (!looking_conclude(&e->cs, how))
+        return front_no_memory();
+    looking_leave_status(standing_of((struct case_facts){.is_unjudged = e->x.end != EXPLORE_COMPLETE}));
     struct text t = front_report(1);
     add_statement(&t, e);
     looking_add_needed(&t, &e->cs.target, e->o, e->o->look.faults, e->x.schedules);
@@ -388,12 +395,7 @@ static int exhaust_case(struct loaded *l, uint32_t i, const struct options *o, v
                                            .context = e};
         policy_exhaust(&e->cs, &eo, &e->x);
         looking_progress_end();
-        status = e->x.end == EXPLORE_NO_MEMORY ? front_no_memory() : e->x.found ? put_found(e) : put_statement(e);
-        const bool is_incomplete = status == STATUS_GOOD && !e->x.found && e->x.end != EXPLORE_COMPLETE;
-        if (is_incomplete && o->strict != STRICT_NOT)
-            looking_leave_status(STRICTLY_NOT_JUDGED);
-        else if (is_incomplete)
-            status = STATUS_UNDONE;
+        status = e->x.end == EXPLORE_NO_MEMORY ? front_no_memory() : e->x.found ? put_found(e) : put_statement(e, &eo);
     }
     target_close(&e->cs.target);
     free(e);

@@ -236,7 +236,7 @@ static int put_all_die(struct looked *k)
     front_complain("case %s: nothing was searched, because every node dies without a fault. The first dies %s",
                    k->cs.target.name, finding_death(r) != NULL ? finding_death(r) : "at once");
     run_free(r);
-    looking_leave_status(STRICTLY_NOT_JUDGED);
+    looking_leave_status(STANDING_OPEN);
     return end_found(k, STATUS_GOOD);
 }
 
@@ -299,8 +299,6 @@ static int check_options(const struct options *o)
         wrong = "fuzz takes one file. Only --merge takes several";
     else if (look->reaches && look->find != 0)
         wrong = "--find and --reach do not work together. Use one of them";
-    else if (look->reaches && o->strict != STRICT_NOT)
-        wrong = "--reach judges no rule. Leave out --strict";
     else if (look->reaches && look->shards > 0)
         wrong = "--shard saves only broken rules. Leave out --reach";
     else if (look->shards > 0 && (look->state != NULL || look->keep_going))

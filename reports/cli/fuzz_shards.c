@@ -52,12 +52,11 @@ static struct text shrink_advice(const struct options *o, const struct shard *r)
     const char *file = o->look.merge ? "FILE" : o->operand[0];
     const char *shard = o->output == NULL || strcmp(o->output, "-") == 0 ? "SHARD-FILE" : o->output;
     struct options of_shrink = *o;
-    of_shrink.strict = o->look.merge ? STRICT_NOT : o->strict;
     of_shrink.look.arms = 0;
     struct text t = PHRASE(PASTED "Next: {fencepost} shrink --case {}", r->case_name);
     looking_add_options(&t, &of_shrink);
     SAY(&t,
-        "[? --] {:shell} {:shell}\n[?Give it the search's --set, --with, --without, --find, --strict and "
+        "[? --] {:shell} {:shell}\n[?Give it the search's --set, --with, --without, --find and "
         "--rediscover.\n]",
         file[0] == '-' || shard[0] == '-', file, shard, o->look.merge);
     return t;
@@ -71,9 +70,9 @@ static int say_shards(const struct options *o, const struct shards *all)
         const struct shard *r = &all->row[i];
         const struct text missing = o->look.merge ? missing_text(r) : (struct text){0};
         const uint64_t endless = shard_set_size(&r->endless), n = shard_set_size(&r->played) - endless;
-        if (o->look.merge && o->strict != STRICT_NOT) {
-            looking_leave_status(strict_answer(&r->not_judged));
-            looking_leave_status(missing.n > 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE);
+        if (o->look.merge) {
+            looking_leave_status(standing_of_search(&r->not_judged));
+            looking_leave_status(standing_of((struct case_facts){.is_unjudged = missing.n > 0}));
         }
         answer_add(ANSWER_VERDICT, r->case_name,
                    PHRASE("[?Found a violation[ of {}]|Nothing found]" IN_CASES
@@ -84,7 +83,7 @@ static int say_shards(const struct options *o, const struct shards *all)
                    PHRASE("{:shown}", caveats_reasons(&r->not_judged, shard_fails(r)  ? 0
                                                                       : o->look.merge ? ALL_CAVEATS
                                                                                       : UNSAID_BY_SEARCH)));
-        answer_add(ANSWER_UNDECIDED, r->case_name,
+        answer_add(n == 0 ? ANSWER_UNDECIDED : ANSWER_NOTE, r->case_name,
                    PHRASE("[?{#further schedule|further schedules} did not finish]", endless > 0, endless));
         if (shard_fails(r))
             answer_add(ANSWER_NEXT, r->case_name, shrink_advice(o, r));
@@ -106,12 +105,12 @@ int fuzz_shards_put(const struct options *o, const struct shards *all)
     return front_worse(status, say_shards(o, all));
 }
 
-/* A shard file has only those limits that --strict does not pass, so the others are said here. */
+/* A shard file has only those limits that keep a search from passing, so the others are said here. */
 static int answer_limits(const struct looked *k)
 {
     const struct target *target = &k->cs.target;
     struct text details = {0};
-    looking_add_seen(&details, target, k->o, k->cs.uncounted);
+    looking_add_open(&details, &k->cs, k->o, SEVERITY_NONE);
     looking_add_limits(&details, target);
     int status = looking_tell(target, k->o, &details);
     text_free(&details);
@@ -134,8 +133,8 @@ static int play_shard(struct looked *k, struct shard *r)
         return front_no_memory();
     if (k->cs.end == ROUND_NO_MEMORY || k->cs.end == ROUND_BROKEN)
         return fuzz_complain_round(k);
-    if (!shard_fails(r))
-        looking_leave_status(policy_conclude(&k->cs, NULL));
+    if (!shard_fails(r) && !looking_conclude(&k->cs, NULL))
+        return front_no_memory();
     for (uint32_t i = 0; i < k->cs.target.not_judged.list.n; i++)
         shard_note(r, k->cs.target.not_judged.list.row[i]);
     return r->arena.failed ? front_no_memory() : answer_limits(k);

@@ -259,10 +259,13 @@ int fuzz_state_take_up(struct looked *k)
         front_complain("note: %s: the program was built anew. Its findings and inputs are played again, and its counts "
                        "begin again",
                        k->keep->path);
-    k->cs.target.is_resumed = k->cs.search->played > 0;
+    struct space *sp = k->cs.target.sp;
+    const bool overlap_needs_harm = sp->overlap_needs_harm;
+    sp->overlap_needs_harm = false; /* earlier versions saved harmless overlaps too, and a folder keeps its findings */
     int status = check_findings(k);
     if (status == STATUS_GOOD)
         status = write_missing(k);
+    sp->overlap_needs_harm = overlap_needs_harm;
     if (status <= STATUS_FAILED && k->keep->rebuilt && k->cs.search->found &&
         !culprit_among(k->cs.search->known, k->cs.search->n_known, k->cs.search->finding.culprit))
         return fuzz_state_note(k);

@@ -65,8 +65,8 @@ static void add_covered(struct text *t, const struct looked *k)
     else if (k->n_own == 0)
         add_statement(t, s);
     if (s->errors > 0)
-        answer_add(ANSWER_UNDECIDED, name,
-                   PHRASE("{#schedule|schedules} that {}", s->errors, stops_text(s->sp->stops)));
+        answer_add(s->errors == s->played ? ANSWER_UNDECIDED : ANSWER_NOTE, name,
+                   PHRASE("{#schedule|schedules} {}", s->errors, stops_text(s->sp->stops)));
     if (native != NULL && fuzz_findings(k) == 0 && s->covered.ran[native->pc] & RAN_DEATH)
         answer_add(ANSWER_SEEN, name, PHRASE("in some runs the C code died. To see that, use `--find assertion`"));
     if (k->cs.target.seeds > 0)
@@ -95,7 +95,8 @@ static struct text verdict_text(const struct looked *k)
 {
     const char *early = looking_stopped() ? "was interrupted" : k->cs.timed_out ? "ran out of time" : NULL;
     if (fuzz_findings(k) == 0)
-        return PHRASE("Nothing found" IN_CASES "[, but the search {}]. This is a sample, and no proof.", early);
+        return PHRASE("Nothing [?else ]found" IN_CASES "[, but the search {}]. This is a sample, and no proof.",
+                      k->cs.n_asked > 0, early);
     struct text t = PHRASE("The search" IN_CASES "[ {}, and] has {#finding|findings} in {:shown}", early,
                            fuzz_findings(k), k->o->look.state);
     for (uint32_t i = 0; i < fuzz_findings(k); i++) {
@@ -133,7 +134,7 @@ static void add_nothing(struct text *t, const struct looked *k, const struct tex
 {
     answer_add(ANSWER_VERDICT, k->cs.target.name, verdict_text(k));
     answer_add(ANSWER_UNDECIDED, k->cs.target.name, PHRASE("[even without added faults, {}]", unanswered));
-    if (unanswered->n == 0 || fuzz_findings(k) > 0) /* a longer search would not help */
+    if ((unanswered->n == 0 && k->cs.n_asked == 0) || fuzz_findings(k) > 0) /* else a longer search would not help */
         answer_add(ANSWER_NEXT, k->cs.target.name, next_step(k));
     add_covered(t, k);
 }
@@ -174,12 +175,11 @@ int fuzz_put_nothing(struct looked *k)
 {
     struct text t = front_report(1);
     bool json = k->o->format == FORMAT_JSON;
-    k->cs.uncounted.severity = k->severity;
     if (!k->cs.search->found && fuzz_findings(k) == 0)
-        looking_leave_status(policy_conclude(&k->cs, NULL));
+        t.failed |= !looking_conclude(&k->cs, NULL);
     if (json)
         fuzz_add_object(&t, k);
-    looking_add_seen(&t, &k->cs.target, k->o, k->cs.uncounted);
+    looking_add_open(&t, &k->cs, k->o, k->severity);
     struct text unanswered = tell_unanswered(k);
     if (!json)
         add_nothing(&t, k, &unanswered);

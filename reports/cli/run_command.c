@@ -33,23 +33,22 @@ static bool is_points(const struct options *o) { return o->format == FORMAT_TAP 
 static void again_command(struct text *t, const struct options *o, const char *path, const char *case_name)
 {
     /* a report of tests may be read elsewhere */
-    front_add_command(t, is_points(o) ? program_name : o->program, o->strict != STRICT_NOT ? "run --strict" : "run", o,
-                      case_name, path);
+    front_add_command(t, is_points(o) ? program_name : o->program, "run", o, case_name, path);
 }
 
 /* --- run -------------------------------------------------------------------------------------------- */
 
 struct totals {
     uint64_t scenarios, cases;
-    uint64_t unexpected, broken;      /* cases not as expected; with an error, which is status 2 */
-    uint64_t plain_failures;          /* of the first, those of outcome_is_plain_failure() */
-    uint64_t changed;                 /* cases of lessons that only added faults keep from being as expected */
-    uint64_t undecided, wrong;        /* files whose `decided-by` does not decide; with errors, which is status 2 */
-    uint64_t harmful;                 /* cases that hold, but do harm */
-    uint64_t unpredicted, not_judged; /* other cases that are as they predict, and that --strict does not pass */
-    bool found;                       /* some file has the case of --case */
-    bool refused;                     /* a file lacks a gate that the command line names: the command ends */
-    struct test_points points;        /* with --format tap or junit */
+    uint64_t unexpected, broken; /* cases not as expected; with an error, which is status 2 */
+    uint64_t plain_failures;     /* of the first, those of outcome_is_plain_failure() */
+    uint64_t changed;            /* cases of lessons that only added faults keep from being as expected */
+    uint64_t undecided, wrong;   /* files whose `decided-by` does not decide; with errors, which is status 2 */
+    uint64_t harmful;            /* of the cases that are not as expected, those that hold, but do harm */
+    uint64_t asked, not_judged;  /* cases with status 4: those with a question, and the others */
+    bool found;                  /* some file has the case of --case */
+    bool refused;                /* a file lacks a gate that the command line names: the command ends */
+    struct test_points points;   /* with --format tap or junit */
 };
 
 /* What is said of a file beside its cases. */
@@ -98,7 +97,7 @@ static void add_point(struct totals *totals, const struct options *o, const char
 /* Whether even a quiet report tells of the case. */
 static bool is_remarkable(const struct outcome_file *f, const struct run *r)
 {
-    return !r->as_expected || f->tells_strict ||
+    return !r->as_expected || f->does_not_pass ||
            (outcome_verdict(r) == VERDICT_HOLDS && r->judgement.severity >= SEVERITY_HALF_DONE);
 }
 
@@ -107,14 +106,14 @@ static void add_case_point(struct totals *totals, const struct options *o, const
 {
     struct text detail = {0}, why = {0};
     struct test_point point = {f->path, r->c->name, front_status_of(r), .severity = r->judgement.severity};
-    if (f->tells_strict && o->strict != STRICT_NOT)
+    if (f->does_not_pass)
         point.status = STATUS_FAILED;
     point.warns = point.status == STATUS_GOOD && is_remarkable(f, r);
     if (is_remarkable(f, r))
         outcome_case(&detail, f, r, NULL);
     text_wrap(&detail, SIZE_MAX);
     const char *rest = one_line(&why, detail.n > 0 && !detail.failed ? text_c(&detail) + strlen("  FAIL") : "");
-    SAY(&why, "[?: {}][?; `--strict` does not pass it]", r->verdict == VERDICT_ERROR, rest, f->tells_strict);
+    SAY(&why, "[?: {}]", r->verdict == VERDICT_ERROR, rest);
     point.message = text_c(&why);
     add_point(totals, o, path, point, &detail);
     text_done(&totals->points.body, &detail);
@@ -155,11 +154,12 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
                            .reads = {.what = FOR_BRIEF_JUDGEMENT, .more = o->points ? SIM_POINTS : 0});
     if (r == NULL)
         return front_no_memory();
-    bool changed = !r->as_expected && added_faults_explain(&aside->added, r, &status);
-    const enum strict_result strictly = r->as_expected ? strict_result(r) : STRICTLY_TRUE;
-    r->as_expected |= changed;
-    if (o->strict != STRICT_NOT && strictly == STRICTLY_FALSE)
-        r->as_expected = false;
+    enum case_standing standing = run_standing(r);
+    const bool changed = standing != STANDING_PASSES && added_faults_explain(&aside->added, r, &status);
+    if (changed)
+        standing = STANDING_PASSES;
+    const bool does_not_pass = r->as_expected && standing != STANDING_PASSES;
+    r->as_expected = standing != STANDING_FAILS;
     struct text again = {0};
     const bool is_plain_failure = outcome_is_plain_failure(&l->file, r);
     if (is_plain_failure)
@@ -169,7 +169,7 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     struct outcome_file file = l->file;
     file.warnings = o->warnings;
     file.verbose = o->verbose;
-    file.tells_strict = strictly != STRICTLY_TRUE;
+    file.does_not_pass = does_not_pass;
     if (o->points)
         trace_points(t, &l->file, r);
     if (is_points(o)) {
@@ -188,9 +188,9 @@ static int run_one(const struct loaded *l, uint32_t i, const struct options *o, 
     aside->holds |= outcome_verdict(r) == VERDICT_HOLDS;
     totals->cases++;
     totals->changed += changed;
-    totals->harmful += outcome_verdict(r) == VERDICT_HOLDS && r->judgement.severity == SEVERITY_HARM;
-    totals->unpredicted += outcome_verdict(r) != VERDICT_HOLDS && strictly == STRICTLY_FALSE;
-    totals->not_judged += strictly == STRICTLY_NOT_JUDGED;
+    totals->harmful += does_not_pass && standing == STANDING_FAILS && outcome_verdict(r) == VERDICT_HOLDS;
+    totals->asked += outcome_question(&file, r) != NONE32;
+    totals->not_judged += standing == STANDING_OPEN && outcome_question(&file, r) == NONE32;
     totals->unexpected += status == STATUS_FAILED;
     totals->plain_failures += status == STATUS_FAILED && is_plain_failure;
     totals->broken += status == STATUS_WRONG;
@@ -448,22 +448,23 @@ static void summand(struct text *t, size_t start, uint64_t n, const char *one, c
 }
 
 /* "47 scenarios, 121 cases: all as expected"; "3 cases: 1 not as expected, 1 file with errors". What is not as
- * expected makes the status 1, what has an error 2. */
+ * expected makes the status 1, what has an error 2, and what is open 4. */
 static void summary(struct text *t, const struct options *o, const struct totals *totals)
 {
     SAY(t, VERDICT "{#scenario|scenarios}, {#case|cases}: ", totals->scenarios, totals->cases);
     size_t start = t->n;
     summand(t, start, totals->plain_failures, " failed", " failed");
-    summand(t, start, totals->unexpected - totals->plain_failures, " not as expected", " not as expected");
+    summand(t, start, totals->harmful, " held but did harm", " held but did harm");
+    summand(t, start, totals->unexpected - totals->plain_failures - totals->harmful, " not as expected",
+            " not as expected");
+    summand(t, start, totals->asked, " with an open question", " with open questions");
+    summand(t, start, totals->not_judged, " not fully judged", " not fully judged");
     summand(t, start, totals->changed, " changed by added faults", " changed by added faults");
     summand(t, start, totals->undecided, " file not as expected", " files not as expected");
     summand(t, start, totals->broken, " with an error", " with errors");
     summand(t, start, totals->wrong, " file with errors", " files with errors");
     if (t->n == start)
         text_add(t, o->dry ? "no errors" : "all as expected");
-    SAY(t, "[?; {} held but did harm]", totals->harmful > 0, totals->harmful);
-    SAY(t, "[?; {} also broke a line of the file]", totals->unpredicted > 0, totals->unpredicted);
-    SAY(t, "[?; {} not fully judged]", totals->not_judged > 0, totals->not_judged);
     text_char(t, '\n');
 }
 
@@ -520,10 +521,6 @@ static bool is_text_only(const struct options *o)
 
 int command_run(const struct options *o)
 {
-    if (o->strict != STRICT_NOT && (o->grade || o->dry)) {
-        front_complain("--strict does not work with %s. Leave one of them out", o->grade ? "--grade" : "--dry");
-        return STATUS_WRONG;
-    }
     if (o->grade)
         return command_grade(o);
     struct files files = {0};
@@ -557,5 +554,5 @@ int command_run(const struct options *o)
     test_points_free(&totals.points);
     text_free(&t);
     files_free(&files);
-    return status == STATUS_GOOD && o->strict != STRICT_NOT && totals.not_judged > 0 ? STATUS_UNDONE : status;
+    return status == STATUS_GOOD && totals.asked + totals.not_judged > 0 ? STATUS_UNDONE : status;
 }

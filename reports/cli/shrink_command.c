@@ -91,7 +91,12 @@ static int find_case(struct shrinking *k)
 static bool finds_break(struct shrinking *k, uint64_t wanted)
 {
     k->player->wanted = wanted;
-    if (!player_play(k->player, &k->d.schedule) || !k->player->found)
+    bool played = player_play(k->player, &k->d.schedule);
+    if (played && !k->player->found && k->bytes != NULL && k->target.sp->overlap_needs_harm) {
+        k->target.sp->overlap_needs_harm = false; /* shards and inputs of earlier versions have harmless overlaps too */
+        played = player_play(k->player, &k->d.schedule);
+    }
+    if (!played || !k->player->found)
         return false;
     k->d.culprit = k->player->culprit;
     k->d.schedule = k->player->made;

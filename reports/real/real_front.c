@@ -79,12 +79,14 @@ struct trial *real_play(struct real_file *f)
 
 int real_status(const struct trial *t)
 {
-    static const int statuses[] = {STATUS_GOOD, STATUS_UNDONE, STATUS_WRONG, STATUS_BROKEN};
-    if (trial_harms(t))
-        return STATUS_FAILED;
-    if (t->verdict.problem.trouble == TROUBLE_NONE && trial_missed(t) != 0)
-        return STATUS_WRONG;
-    return statuses[t->verdict.problem.trouble];
+    const enum real_trouble trouble = t->verdict.problem.trouble;
+    const enum case_standing standing = standing_of(
+        (struct case_facts){.has_harm = trial_harms(t), .is_unjudged = trouble != TROUBLE_NONE});
+    if (standing == STANDING_FAILS || trouble == TROUBLE_UNDECIDED)
+        return status_of_standing(standing);
+    if (trouble == TROUBLE_NONE)
+        return trial_missed(t) != 0 ? STATUS_WRONG : STATUS_GOOD;
+    return trouble == TROUBLE_PROGRAM ? STATUS_WRONG : STATUS_BROKEN;
 }
 
 struct text real_again(const struct real_file *f, const char *verb, const struct trial *t)

@@ -135,8 +135,8 @@ static void add_limits(struct text *t, bool verbose)
 
 void answer_take(struct text *t, bool verbose)
 {
-    SAY(t, "{}[{}[ Undecided: {}.][ Not tried: {}.]\n]", part_text(ANSWER_SEEN), part_text(ANSWER_VERDICT),
-        part_text(ANSWER_UNDECIDED), part_text(ANSWER_NOT_TRIED));
+    SAY(t, "{}{}[{}[ Undecided: {}.][ Not tried: {}.]\n]", part_text(ANSWER_QUESTIONS), part_text(ANSWER_SEEN),
+        part_text(ANSWER_VERDICT), part_text(ANSWER_UNDECIDED), part_text(ANSWER_NOT_TRIED));
     if (answer.n_cases > 0 && (verbose || !answer.follows_finding)) {
         add_table(t);
         add_limits(t, verbose);

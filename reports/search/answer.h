@@ -22,13 +22,14 @@
 #define IN_CASES "\3" /* a placeholder in a verdict: it becomes " in cases a, b", unless the table says that */
 
 enum answer_part {
-    ANSWER_SEEN, /* harm or half-done work that the search does not count */
+    ANSWER_SEEN, /* what the reader has to know before "nothing found" */
     ANSWER_VERDICT,
     ANSWER_UNDECIDED, /* on the verdict's line */
     ANSWER_NOTE,
     ANSWER_NOT_TRIED, /* on the verdict's line too */
     ANSWER_DETAILS,   /* whole lines, for -v */
-    ANSWER_NEXT       /* whole lines */
+    ANSWER_NEXT,      /* whole lines */
+    ANSWER_QUESTIONS  /* whole lines, which name their case. They come first */
 };
 
 /* These free their texts, which may be empty. A clause that becomes a sentence gets a capital letter, so it must not

@@ -237,7 +237,6 @@ static bool is_harmless(const struct finding_told *f)
     return !is_reached(f->z->culprit) && f->severity < SEVERITY_HARM;
 }
 
-/* Why the status is 1 although there is no split-brain, and how to get 0. */
 static void add_overlap_notes(struct text *t, const struct finding_told *f)
 {
     const rule_set strong = STRONG_RULES & ~goal_unbreakable(&(struct goal){.rules = STRONG_RULES}, &f->target->sp->c);
@@ -246,10 +245,6 @@ static void add_overlap_notes(struct text *t, const struct finding_told *f)
         SAY(&names, "[?, ]{}", names.n > 0, invariant_table[lowest_bit(left)].name);
     SAY(t, "[?{:grouped} further schedule[?s] had no split-brain[ ({})].\n]", f->tried_strong > 0, f->tried_strong,
         f->tried_strong > 1, names);
-    SAY(t,
-        "This fails because `--find split-brain` also counts an overlap, which every lease allows.[? `--find harm` "
-        "passes a harmless one.]\n",
-        rule_named(&f->target->sp->c.model, FIND_HARM) == NONE32);
 }
 
 /* A finding of libFuzzer or of a shard has had no further search for a split-brain. */
@@ -507,7 +502,7 @@ int finding_put(const struct finding_told *f, struct text *said)
     if (!json) {
         struct text words = {0};
         finding_add_words(&words, &made, PHRASE("{}", &unsearched));
-        *said = PHRASE("{}{}[{}\n]", words, *said, as_sentence(common_start_words(f->target->sp)));
+        *said = PHRASE("{}{}", words, *said);
         status = front_worse(status, front_put_answer(said, 2));
         if (!f->o->look.keep_going) {
             answer_follows_finding();
@@ -543,6 +538,6 @@ int finding_put_searched(const struct finding_told *f, struct text *said)
     const int status = finding_put(f, said);
     if (status != STATUS_UNDONE)
         return front_worse(status, STATUS_FAILED);
-    looking_leave_status(STRICTLY_NOT_JUDGED);
+    looking_leave_status(STANDING_OPEN);
     return STATUS_GOOD;
 }

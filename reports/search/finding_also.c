@@ -8,19 +8,14 @@
  *       fencepost run ... --only ...
  *
  * find_other_faults() searches, and calls list_fault() with the "player" that has just run such a fault. Its `culprit`
- * is the rule that broke. We turn the fault into --only options and replay those, so that no command is printed that
- * fails to reproduce the violation. finding.h declares the entry point. The template syntax of SAY() and PHRASE() is in
+ * is the rule that broke. finding.h declares the entry point. The template syntax of SAY() and PHRASE() is in
  * reports/text/template.h.
  */
-#include <stdlib.h>
-
 #include "fuzz/search/other_faults.h"
 #include "reports/search/finding.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
 #include "reports/verdict/fault_words.h"
-#include "scenarios/src/files/encoding.h"
-#include "scenarios/src/language/rewrite/design.h"
 
 struct listing {
     const struct finding_told *f;
@@ -28,22 +23,14 @@ struct listing {
     struct text *out, first_command;
 };
 
-/* Plays what `run` would play with these options, and lists the fault only if that run breaks the rule too. */
-static bool list_if_replayed(struct listing *l, const struct player *p, const struct options *o,
-                             const struct found_lines *lines)
+/* Lists the fault only if its replay breaks the rule too. */
+static bool list_if_replayed(struct listing *l, const struct player *p, const struct schedule_replay *x)
 {
-    const char *fault = lines->line[0];
+    const struct options *o = &x->o;
+    const struct found_lines *lines = &x->lines;
+    const struct run *r = x->run;
     const struct target *t = l->f->target;
-    const char *path = t->l->file.path, *rule = culprit_name(p->sp, p->culprit);
-    struct diags diags = {0};
-    size_t length = 0;
-    char *text = design_with_faults(t->written, t->name, o->only, o->n_only, &length);
-    struct scenario *s = text == NULL ? NULL
-                                      : scenario_parse_loosely(text, length, path, o->setting, o->n_settings,
-                                                               file_read_used, &diags);
-    struct run *r = REPLAY(CASE_NAMED(s, t->name, .without = t->without, .put_back = t->put_back),
-                           .reads.what = FOR_JUDGEMENT, .no_memory = &l->out->failed);
-    l->out->failed |= text == NULL || diags.no_memory;
+    const char *fault = lines->line[0], *path = t->l->file.path, *rule = culprit_name(p->sp, p->culprit);
     const struct run_finding *shown = NULL;
     for (uint32_t i = 0; r != NULL && (r->verdict != VERDICT_ERROR || is_error(p->culprit)) && i < r->judgement.n; i++)
         if (RULE_BIT(r->judgement.finding[i].rule) == culprit_bit(p->culprit))
@@ -66,51 +53,16 @@ static bool list_if_replayed(struct listing *l, const struct player *p, const st
         }
         SAY(&l->first_command, "[?{}]", l->first_command.n == 0, command);
     }
-    run_free(r);
-    scenario_free(s);
-    free(text);
     return is_listed;
-}
-
-/* --only removes the file's faults, so the command repeats those that the search has kept. */
-static void repeat_own_faults(struct options *o, const struct space *sp, const struct fault_lines *own)
-{
-    for (const struct fault_line *line = own->list.row; line < LIST_END(&own->list); line++) {
-        bool is_kept = false;
-        for (uint32_t i = 0; i < sp->own; i++)
-            is_kept |= sp->faults[i].line == line->line;
-        if (is_kept && o->n_only + 2 < ONLY_MAX)
-            o->only[o->n_only++] = line->text;
-    }
 }
 
 static bool list_fault(void *context, struct player *p)
 {
     struct listing *l = context;
-    const struct target *t = l->f->target;
-    struct options o = *l->f->o;
-    struct fault_lines own = design_fault_lines(t->scenario, t->case_index);
-    struct found_lines lines;
-    bool good = found_lines(p, &p->made, &lines) && !own.arena.failed;
-    const char *fault = good ? lines.line[0] : NULL;
-    struct finding file = {.without = front_without(&o, t->scenario),
-                           .put_back = front_put_back(&o, t->scenario),
-                           .claim = "holds",
-                           .lines = &fault,
-                           .n_lines = 1};
-    good = good && found_choose_end(t->scenario, t->case_index, p, p->culprit, true, &file);
-    struct text end = PHRASE("until {:duration}[? exactly]", file.until, file.exactly);
-    o.has_seed = false;
-    if (own.list.n > 0)
-        repeat_own_faults(&o, p->sp, &own);
-    o.only[o.n_only++] = fault;
-    if (file.until > 0 && file.until != p->sp->whole->sim.horizon)
-        o.only[o.n_only++] = text_c(&end);
-    l->out->failed |= !good || end.failed;
-    const bool is_listed = !l->out->failed && list_if_replayed(l, p, &o, &lines);
-    text_free(&end);
-    found_free(&lines);
-    arena_free(&own.arena);
+    struct schedule_replay x;
+    l->out->failed |= !schedule_replay_make(&x, l->f->target, l->f->o, p);
+    const bool is_listed = !l->out->failed && list_if_replayed(l, p, &x);
+    schedule_replay_free(&x);
     return is_listed;
 }
 

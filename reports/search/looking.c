@@ -282,7 +282,6 @@ static int open_target(struct target *t, struct loaded *l, uint32_t case_index, 
                             .harm = o->look.harm,
                             .phases = o->look.phases,
                             .faults_given = o->look.faults_given,
-                            .strict = o->strict != STRICT_NOT,
                             .merges_states = o->look.merges_states,
                             .situations = o->look.reaches};
     int status = STATUS_GOOD;
@@ -294,6 +293,7 @@ static int open_target(struct target *t, struct loaded *l, uint32_t case_index, 
     }
     if (status != STATUS_GOOD)
         return status;
+    (void)target_predict(t); /* if the case does not compile, goal_open() says why. Without a prediction, all counts */
     if (o->look.from_input)
         t->goal = goal_of_inputs(t->goal);
     const enum space_problem problem = goal_open(&t->goal, t->scenario, t->case_index, front_without(o, t->scenario),
@@ -406,7 +406,6 @@ void looking_add_options(struct text *t, const struct options *o)
     for (uint32_t i = 0; i < SITUATION_CELLS; i++)
         if (situation_has(&o->look.reach, i))
             SAY(t, " --reach {}", situation_name(i));
-    SAY(t, "[? --strict]", o->strict != STRICT_NOT);
     if (o->look.rediscover > 0)
         SAY(t, " --rediscover {}", rediscover_name[o->look.rediscover - 1]);
     for (int i = 0; i < ARMS; i++)

@@ -16,6 +16,7 @@
 #include "reports/options/front.h"
 #include "reports/options/progress.h"
 #include "reports/search/answer.h"
+#include "scenarios/src/language/rewrite/design.h"
 
 struct looking looking_defaults(void);
 
@@ -82,7 +83,7 @@ int looking_tell(const struct target *target, const struct options *o, struct te
 int looking_tell_aside(const struct options *o);
 int looking_tell_all(const struct options *o);
 /* What the command exits with, unless something has failed it: 1 wins over 4. */
-void looking_leave_status(enum strict_result result);
+void looking_leave_status(enum case_standing standing);
 /* If a node in C turns out not to be deterministic in this search, the schedule is printed, and written to -o. */
 void looking_tell_unrepeatable(const struct loaded *l, uint32_t case_index, const struct options *o);
 int looking_exit_status(int status);
@@ -97,11 +98,30 @@ int write_result_file(const struct options *o, const char *text, size_t length);
 int write_output(const char *path, const struct text *t);
 bool in_same_folder(const char *a, const char *b); /* of two files, which need not exist */
 
-/* --- harm that a search does not count (looking_harm.c) ------------------------------------------------ */
+/* --- what keeps a search without a finding from passing (looking_open.c) ------------------------------------ */
 
-struct text common_start_words(const struct space *sp); /* empty, unless phases alone have broken a rule */
-/* Adds that harm to t as JSON, or else to the answer. */
-void looking_add_seen(struct text *t, const struct target *target, const struct options *o, struct uncounted seen);
+/* policy_conclude(), and looking_leave_status() with its result. False: no memory. */
+bool looking_conclude(struct case_search *k, const struct explore_options *exhausted);
+/* Adds the questions, and what else the reader has to know, to t as JSON, or else to the answer. worst: of the findings
+ * in its folder. */
+void looking_add_open(struct text *t, const struct case_search *k, const struct options *o, enum severity worst);
+
+/* --- a schedule as options of `run` (looking_replay.c) ------------------------------------------------------- */
+
+struct schedule_replay {
+    struct options o; /* its `only` has the faults */
+    struct found_lines lines;
+    struct run *run; /* what `run` plays with those options. NULL: they do not work */
+    /* These own the rest. */
+    struct fault_lines own;
+    struct text end;
+    char *text;
+    struct scenario *scenario;
+};
+/* For the last run of p, which has found its `culprit`. False: no memory. Free *out in either case. */
+bool schedule_replay_make(struct schedule_replay *out, const struct target *t, const struct options *o,
+                          struct player *p);
+void schedule_replay_free(struct schedule_replay *x);
 
 /* --- what a search leaves out (looking_limits.c) ------------------------------------------------------ */
 

@@ -24,7 +24,7 @@
     (CAVEAT_BIT(CAVEAT_CANNOT_BREAK) | CAVEAT_BIT(CAVEAT_NEVER_JUDGED) | CAVEAT_BIT(CAVEAT_NEVER_REACHED) | \
      CAVEAT_BIT(CAVEAT_OLD_TERM) | CAVEAT_BIT(CAVEAT_RACED) | CAVEAT_BIT(CAVEAT_NOT_COMPARED) |             \
      CAVEAT_BIT(CAVEAT_SERVED) | CAVEAT_BIT(CAVEAT_LONG_DEADLINE) | CAVEAT_BIT(CAVEAT_NO_REFERENCE) |       \
-     CAVEAT_BIT(CAVEAT_TOO_COSTLY))
+     CAVEAT_BIT(CAVEAT_TOO_COSTLY) | CAVEAT_BIT(CAVEAT_OPEN_STARTS))
 #define USUAL_LIMITS (CAVEAT_BIT(CAVEAT_EXCUSED_END))
 
 static const char *const old_leader_note =
@@ -56,7 +56,8 @@ static void answer_caveats(const struct target *target, const struct caveats *al
     answer_add(ANSWER_NOTE, name, limiting_lines(sp));
     answer_add(ANSWER_UNDECIDED, name, caveats_text(all, UNJUDGED));
     if (target->seed_stops != 0)
-        answer_add(ANSWER_UNDECIDED, name, PHRASE("with some seeds, the run {}", stops_text(target->seed_stops)));
+        answer_add(caveats_count(&target->not_judged, CAVEAT_BIT(CAVEAT_STOPPED)) > 0 ? ANSWER_UNDECIDED : ANSWER_NOTE,
+                   name, PHRASE("with some seeds, the run {}", stops_text(target->seed_stops)));
     answer_add(ANSWER_UNDECIDED, name,
                PHRASE("[with some seeds, {}]", caveats_reasons(&target->not_judged, CAVEAT_BIT(CAVEAT_NO_WORKER))));
     answer_add(
@@ -73,10 +74,11 @@ static void answer_caveats(const struct target *target, const struct caveats *al
         answer_add(ANSWER_NOTE, name,
                    PHRASE("[?no fault began after {:duration}|each run ended by {:duration}]",
                           sp->settling == SETTLES_ALL, sp->last_start, sp->bounds.horizon));
-    if (sp->ahead != NULL)
+    if (sp->overlap_needs_harm)
         answer_add(ANSWER_NOTE, name,
-                   PHRASE("a harmless overlap of an old and a new leader is not reported. To look for one, use "
-                          "`--find single-holder`"));
+                   PHRASE("a harmless overlap of an old and a new [?leader|holder] is not reported. To look for one, "
+                          "use `--find single-holder`",
+                          sp->c.model.leadership != 0));
 }
 
 /* Replays a protocol without added faults, and notes if it drops messages, elects nobody or decides nothing. */

@@ -202,20 +202,16 @@ int looking_tell_aside(const struct options *o)
     return put_answer(o, o->output == NULL && o->look.state == NULL ? 2 : 1);
 }
 
-static enum status left_status;
+static enum case_standing left_standing;
 static struct text last_file;
 
-void looking_leave_status(enum strict_result result)
-{
-    if (left_status != STATUS_FAILED && result != STRICTLY_TRUE)
-        left_status = result == STRICTLY_FALSE ? STATUS_FAILED : STATUS_UNDONE;
-}
+void looking_leave_status(enum case_standing standing) { left_standing = worse_standing(left_standing, standing); }
 
 int looking_exit_status(int status)
 {
-    const int left = (int)left_status;
-    left_status = STATUS_GOOD;
-    return status == STATUS_GOOD ? left : status;
+    const enum case_standing left = left_standing;
+    left_standing = STANDING_PASSES;
+    return status == STATUS_GOOD ? status_of_standing(left) : status;
 }
 
 void write_result_file_last(const char *text, size_t length)

@@ -275,7 +275,7 @@ static int judge_by_search(struct graded *g, const struct compiled *wanted, cons
                                  .arms = PORTFOLIO,
                                  .workers = 1,
                                  .narrow = true};
-    const struct goal goal = {.rules = wanted->expected[0].rules};
+    const struct goal goal = {.rules = wanted->expected[0].rules, .only_rules = true};
     struct text source = {0};
     struct space *sp = NULL;
     struct search *search = NULL;

@@ -12,11 +12,11 @@
 
 #define KINDS_NAMED 2 /* kinds of fault that are named after "tried:" */
 
-static const enum survey_standing standing_of[] = {[DESIGN_SAFE] = STANDING_SAFE,
-                                                   [DESIGN_NO_HARM_FOUND] = STANDING_NO_HARM_FOUND,
-                                                   [DESIGN_UNDECIDED] = STANDING_UNDECIDED,
-                                                   [DESIGN_NOT_SAFE] = STANDING_NOT_SAFE,
-                                                   [DESIGN_ERROR] = STANDING_ERRORS};
+static const enum survey_standing standing_of_verdict[] = {[DESIGN_SAFE] = STANDING_SAFE,
+                                                           [DESIGN_NO_HARM_FOUND] = STANDING_NO_HARM_FOUND,
+                                                           [DESIGN_UNDECIDED] = STANDING_UNDECIDED,
+                                                           [DESIGN_NOT_SAFE] = STANDING_NOT_SAFE,
+                                                           [DESIGN_ERROR] = STANDING_ERRORS};
 
 static struct text cause_of(const struct design *d, const struct design_verdict *x)
 {
@@ -92,7 +92,7 @@ static void keep_design(struct survey_file *f, struct checked *k, uint32_t i)
     struct survey_design *kept = &f->design[f->n++];
     k->shown = i;
     const struct design_verdict example = checked_verdict(k);
-    *kept = (struct survey_design){.standing = standing_of[example.kind], .bounded = d->cell[ROW_NONE].said};
+    *kept = (struct survey_design){.standing = standing_of_verdict[example.kind], .bounded = d->cell[ROW_NONE].said};
     kept->is_half_done = design_worst(d) == CELL_HALF_DONE;
     kept->name = PHRASE("[?{}]", k->n > 1, checked_design_title(k, i));
     kept->note = note_of(d, kept->standing, &example);

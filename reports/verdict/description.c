@@ -11,6 +11,7 @@
 #include "reports/text/line.h"
 #include "reports/verdict/caveat_words.h"
 #include "reports/verdict/problem.h"
+#include "reports/verdict/question_words.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/verdict.h"
 
@@ -120,6 +121,13 @@ void description_fields(struct text *t, const struct outcome_file *f, const stru
     if (unjudged.list.n > 0 && !arena.failed)
         caveats_json(t, "not_judged", &unjudged);
     arena_free(&arena);
+    if (outcome_question(f, r) != NONE32) {
+        struct question_words q = run_question(r, outcome_question(f, r));
+        json_open(t, "questions", '[');
+        question_json(t, &q, NULL);
+        text_char(t, ']');
+        question_words_free(&q);
+    }
     const struct sim_tally *tally = sim_tally(r->sim);
     if (tally != NULL)
         JSON_FIELDS(t, "seed", r->c->sim.seed, "faults_struck", tally->faults, "messages_sent", tally->sent,

@@ -14,6 +14,7 @@
 #include "reports/verdict/event_words.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/problem.h"
+#include "reports/verdict/question_words.h"
 #include "reports/verdict/verdict.h"
 
 #include <stdlib.h>
@@ -307,19 +308,35 @@ static void misses_text(struct text *t, const struct outcome_file *f, const stru
 
 /* --- the answer ---------------------------------------------------------------------------------------- */
 
-/* What the verdict does not count, or else why `--strict` does not pass the case. */
+uint32_t outcome_question(const struct outcome_file *f, const struct run *r)
+{
+    const rule_set open = r->judgement.questions & questions_to_ask(prediction_of_run(r));
+    return f->does_not_pass && r->as_expected && open != 0 ? lowest_bit(open) : NONE32;
+}
+
+/* The rule of the first harm that fails a case which is otherwise as it predicts. NONE32: it has none. */
+static uint32_t unpredicted_harm(const struct outcome_file *f, const struct run *r)
+{
+    const rule_set harms = r->judgement.harms & unpredicted_harms(r->c, prediction_of_run(r));
+    return f->does_not_pass && harms != 0 ? lowest_bit(harms) : NONE32;
+}
+
+/* What the verdict does not count, and why the case does not pass. */
 static struct text caveat_clause(const struct outcome_file *f, const struct run *r, const struct caveats *unjudged)
 {
     struct text t = reason_uncounted(r);
-    if (!f->tells_strict || (t.n > 0 && r->judgement.severity != SEVERITY_HALF_DONE))
+    if (!f->does_not_pass || (t.n > 0 && r->judgement.severity != SEVERITY_HALF_DONE))
         return t;
-    if (strict_result(r) == STRICTLY_NOT_JUDGED)
-        SAY(&t, "[?, and ]{}", t.n > 0, caveats_reasons(unjudged, ALL_CAVEATS));
-    else if (!r->c->violates || r->mended)
-        SAY(&t, "it does harm");
-    else
-        SAY(&t, "it also violates {}, which the case does not predict",
-            judged_rule_name(r->c, lowest_bit(r->judgement.harms & strict_rules(r->c))));
+    if (unpredicted_harm(f, r) != NONE32 && r->c->violates && !r->mended)
+        return PHRASE("[{}, and ]it also violates {}, which the case does not predict", t,
+                      judged_rule_name(r->c, unpredicted_harm(f, r)));
+    if (unpredicted_harm(f, r) != NONE32)
+        return PHRASE("[{}, and ]it does harm", t);
+    if (outcome_question(f, r) == ASKS_ENDING)
+        SAY(&t, "[?, and ]no run without faults has its ending", t.n > 0);
+    else if (outcome_question(f, r) == ASKS_HALF_DONE && t.n == 0)
+        SAY(&t, "it leaves work half done");
+    SAY(&t, "[[?, and ]{}]", t.n > 0, caveats_reasons(unjudged, ALL_CAVEATS));
     return t;
 }
 
@@ -374,7 +391,7 @@ static struct text verdict_clause(const struct outcome_file *f, const struct run
     if (outcome_verdict(r) != r->verdict)
         SAY(&t, " the `always` of line {}", r->c->expectations[outcome_false_always(r)->expectation].line);
     SAY(&t, "[?[ ({})]]", violates, outcome_judgement(r));
-    if (r->as_expected || f->tells_strict)
+    if (r->as_expected || f->does_not_pass)
         SAY(&t, "[?, and is [?fixed|yours to fix]|[?; the case predicts only {}|[?, as expected]]][, but {}]",
             r->c->to_mend, r->mended, names_more, violated_rules(r, 1U << ROLE_EXPECTED), violates, caveat);
     else
@@ -441,7 +458,7 @@ static void evidence_text(struct text *t, const struct outcome_file *f, const st
             continue;
         if (is_plain && outcome_names(r, i))
             add_below(t, f, PHRASE("[?{}]", f->verbose, outcome_violation(r, i)));
-        else if (f->warnings || (run_counts(r, i) && (f->verbose || f->tells_strict || !r->as_expected)))
+        else if (f->warnings || (run_counts(r, i) && (f->verbose || f->does_not_pass || !r->as_expected)))
             add_below(t, f, PHRASE("{} {}", word[outcome_emphasis(r, i)], outcome_violation(r, i)));
     }
     for (uint32_t i = 0; i < r->n_undecided; i++) {
@@ -485,6 +502,52 @@ static void seeded_text(struct text *t, const struct run *r)
     text_char(t, '\n');
 }
 
+/* The `case` line of the file, if it also predicted a violation of this rule. Empty: that line cannot be made. */
+static struct text predicting_line(const struct outcome_file *f, const struct run *r, uint32_t rule)
+{
+    struct text claim = PHRASE("violates"), line = {0};
+    for (uint32_t i = 0; r->c->violates && i < r->c->n_expected; i++)
+        SAY(&claim, " {} and", outcome_prediction(r->c, &r->c->expected[i]));
+    SAY(&claim, " {}", judged_rule_name(r->c, rule));
+    const int32_t index = f->scenario == NULL ? -1 : scenario_case_find(f->scenario, r->c->name);
+    const struct finding file = {.claim = text_c(&claim)};
+    size_t n = 0;
+    char *text = index < 0 || claim.failed ? NULL : scenario_print_found(f->scenario, (uint32_t)index, &file, &n);
+    const char *at = text == NULL ? NULL : strstr(text, "\ncase ");
+    if (at != NULL)
+        text_bytes(&line, at + 1, strcspn(at + 1, "#\n"));
+    free(text);
+    text_done(&line, &claim);
+    return line;
+}
+
+/* Many files script a failure on purpose. With other faults or safeguards, the run is not what a line could predict. */
+static void offer_prediction(struct text *t, const struct outcome_file *f, const struct run *r)
+{
+    const uint32_t rule = outcome_question(f, r) == ASKS_HALF_DONE ? INV_WHOLE_WORK : unpredicted_harm(f, r);
+    if (rule < RULES && r->plain && !r->c->to_mend)
+        SAY(t, "[" BELOW "If the case is meant to show this, write:\n" PASTED BELOW "  {:shown}\n]",
+            predicting_line(f, r, rule));
+}
+
+static void question_text(struct text *t, const struct outcome_file *f, const struct run *r)
+{
+    if (outcome_question(f, r) == NONE32)
+        return;
+    struct question_words q = run_question(r, outcome_question(f, r));
+    SAY(t, BELOW "Question: {}\n{}", &q.asks, question_answers(&q, BELOW));
+    question_words_free(&q);
+}
+
+static const char *mark_of(const struct outcome_file *f, const struct run *r)
+{
+    if (!r->as_expected)
+        return "FAIL";
+    if (!f->does_not_pass)
+        return "ok";
+    return outcome_question(f, r) != NONE32 ? "ask" : "warn";
+}
+
 void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again)
 {
     struct arena arena = {0};
@@ -496,10 +559,10 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
     struct text caveat = caveat_clause(f, r, &unjudged),
                 dead = caveats_subjects(&unjudged, CAVEAT_BIT(CAVEAT_NO_WORKER));
     text_add(t, VERDICT "  ");
-    text_style(t, !r->as_expected ? STYLE_BAD : f->tells_strict ? STYLE_BOLD : STYLE_GOOD);
-    SAY(t, "[?FAIL|[?warn|ok]]", !r->as_expected, f->tells_strict);
+    text_style(t, !r->as_expected ? STYLE_BAD : f->does_not_pass ? STYLE_BOLD : STYLE_GOOD);
+    text_add(t, mark_of(f, r));
     text_style(t, STYLE_PLAIN);
-    SAY(t, "  [?  ]", r->as_expected && !f->tells_strict);
+    text_repeat(t, ' ', strlen("FAIL  ") - strlen(mark_of(f, r)));
     if (!outcome_is_plain_failure(f, r)) {
         text_pad(t, r->c->name, f->name_width);
         text_add(t, "  ");
@@ -521,6 +584,8 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
     asks_text(t, f, r);
     if (dead.n == 0 || f->verbose)
         seeded_text(t, r);
+    question_text(t, f, r);
+    offer_prediction(t, f, r);
     SAY(t, "[" PASTED BELOW "To keep them going, write: node {} restart after 1s\n]", dead);
     SAY(t, "[?[" PASTED BELOW "[?Next|again]: {}\n]]", !r->as_expected, outcome_is_plain_failure(f, r), again);
     text_done(t, &caveat);

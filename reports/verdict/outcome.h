@@ -4,33 +4,41 @@
  *
  *     ok    advisory  violates no-stale-write, as expected
  *     FAIL  fenced    holds, but 1 expectation failed
+ *     ask   transfer  holds, but it leaves work half done
  */
 #ifndef FENCEPOST_REPORTS_OUTCOME_H
 #define FENCEPOST_REPORTS_OUTCOME_H
 
 #include "reports/text/text.h"
 #include "scenarios/src/runner/judgement.h"
+#include "scenarios/src/runner/passing.h"
 #include "scenarios/src/runner/replay.h"
 
-/* A file being reported. */
 /* The exit status. When several hold, the largest is returned. */
 enum status {
     STATUS_GOOD = 0,   /* as expected; two runs are the same */
     STATUS_FAILED = 1, /* a case is not as it says, two runs differ, a run hit its event limit */
     STATUS_WRONG = 2,  /* the command line or a scenario is wrong */
     STATUS_BROKEN = 3, /* the machine failed: output cannot be written, no memory */
-    STATUS_UNDONE = 4  /* a search ended before it could say, or something was not judged */
+    STATUS_UNDONE = 4  /* a question is open, something was not judged, or a search ended before it could say */
 };
+static inline int status_of_standing(enum case_standing standing)
+{
+    static const int status[] = {
+        [STANDING_PASSES] = STATUS_GOOD, [STANDING_OPEN] = STATUS_UNDONE, [STANDING_FAILS] = STATUS_FAILED};
+    return status[standing];
+}
 
+/* A file being reported. */
 struct outcome_file {
     const char *path;
     const char *source; /* the text of the file */
     size_t n;
     const struct scenario *scenario;
-    int name_width;    /* of the longest case name */
-    bool quiet;        /* what is as it should be is not said */
-    bool warnings;     /* signs that the case does not name are said too */
-    bool tells_strict; /* the case is as it predicts, but `--strict` does not pass it */
+    int name_width;     /* of the longest case name */
+    bool quiet;         /* what is as it should be is not said */
+    bool warnings;      /* signs that the case does not name are said too */
+    bool does_not_pass; /* the case is as it predicts, but has other harm, an open question or an unjudged line */
     bool verbose;
 };
 
@@ -39,6 +47,9 @@ struct outcome_file {
 bool outcome_is_plain_failure(const struct outcome_file *f, const struct run *r);
 /* One case and its evidence, for text_wrap(). again: the command that shows it again, NULL: none. */
 void outcome_case(struct text *t, const struct outcome_file *f, const struct run *r, const char *again);
+
+/* The question that keeps the case from passing, as ASKS_x. NONE32: it has none. */
+uint32_t outcome_question(const struct outcome_file *f, const struct run *r);
 
 /* The verdict names the violations that the case predicts, those that fail it, and any harm or split-brain that is
  * worse than what it predicts. */

@@ -8,9 +8,11 @@
  */
 #include "reports/verdict/question_words.h"
 
+#include "reports/text/json.h"
 #include "reports/text/template.h"
 #include "reports/text/wrap.h"
 #include "reports/verdict/result_words.h"
+#include "scenarios/src/runner/judgement.h"
 
 void question_words_free(struct question_words *q)
 {
@@ -237,4 +239,19 @@ struct question_words ending_question(const struct compiled *c, const struct res
         .ending = PHRASE("no run without faults ends like this one"),
         .no = requirement_answer("it may not", condition_against(&c->model, result_without_faults(j), ending)),
         .yes = ignore_rule_answer("it may", doubt_rule_name[DOUBT_ENDING])};
+}
+
+struct question_words run_question(const struct run *r, uint32_t question)
+{
+    const struct run *judged = run_of_result(r);
+    if (question == ASKS_HALF_DONE)
+        return half_done_question(judged->c, judged->judge, &judged->result);
+    return ending_question(judged->c, judged->judge, judged->result.ending);
+}
+
+void question_json(struct text *t, struct question_words *q, const char *command)
+{
+    JSON_BEGIN(t, "question", &q->asks, "ending", &q->ending, "command", command);
+    JSON_FIELDS(t, "if_no", &q->no.line, "if_yes", &q->yes.line);
+    text_char(t, '}');
 }

@@ -116,26 +116,12 @@ static bool search_first_period(struct start_search *search, uint16_t process, n
     return !does_harm;
 }
 
-/* Whether an earlier worker's sweep stands for this one's. Messages, random numbers, the retries of a majority election
- * and replicas all go by the order of the nodes, also if these are alike. */
-static bool is_covered_by_earlier_worker(const struct space *sp, uint16_t process)
-{
-    const struct model_plan *p = &sp->c.model;
-    bool goes_by_order = p->has_node_steps || p->n_drawers > 0 || p->n_replicas > 0;
-    for (uint32_t i = 0; i < p->n_locks; i++)
-        goes_by_order |= p->locks[i].kind == LOCK_QUORUM;
-    const bool is_like_earlier_worker = sp->role[process] != process; /* `role` is the first worker that is alike */
-    return is_like_earlier_worker && !goes_by_order;
-}
-
 /* Sweeps the later starts of the worker, and then the earlier ones unless it is periodic. Starts up to LAG_MAX
  * nanoseconds after the written one only decide ties, which have a search of their own. */
 static struct counterexample search_worker(struct start_search *search, const struct space *written, uint16_t process)
 {
     const ns start = written_start(&written->c.sim, process), period = period_among_periodic(&written->c, process);
-    const bool is_worker_process = written->role[process] != NONE16;
-    const bool can_move = is_worker_process && !keeps_stated_start(&written->c, process);
-    if (!can_move || is_covered_by_earlier_worker(written, process))
+    if (!start_needs_sweep(written, process))
         return NO_COUNTEREXAMPLE;
     if (period > 0) {
         const bool is_harmless = search_first_period(search, process, period);

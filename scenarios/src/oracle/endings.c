@@ -110,10 +110,18 @@ static struct other_ending summarise(const struct result_judge *j, const struct 
     return ending;
 }
 
+static void note_ending(struct result_judge *j, const struct other_ending *ending)
+{
+    add_ending(&j->endings, ending);
+    if (!j->has_ending)
+        j->ending = *ending;
+    j->has_ending = true;
+}
+
 void note_other_ending(struct result_judge *j, const struct result *result, enum ending_detail detail)
 {
     const struct other_ending ending = summarise(j, result, detail);
-    add_ending(&j->endings, &ending);
+    note_ending(j, &ending);
 }
 
 /* A result says only whether a job is open, so a job that has run out of attempts looks like one that is done. */
@@ -129,7 +137,7 @@ static void note_dead_jobs(struct result_judge *j, struct sim *sim)
             continue;
         const struct result_place place = {
             .kind = PLACE_JOB, .index = plan->jobs[job].queue, .tag = TAG_TEXT, .key = plan->jobs[job].name};
-        add_ending(&j->endings, &(struct other_ending){.hash = job, .n = 1, .entry = {{place, RESULT_DEAD_JOB}}});
+        note_ending(j, &(struct other_ending){.hash = job, .n = 1, .entry = {{place, RESULT_DEAD_JOB}}});
     }
 }
 

@@ -381,7 +381,9 @@ struct result_judge {
     struct excused *excused;             /* where the judged run notes its excuses */
     bool has_unknown_line;               /* a trial for a false `at end` line met a limit, since the last verdict */
     struct result got, recovered, scratch[2], calm, at_start;
-    struct endings endings;
+    struct endings endings;     /* of all verdicts so far */
+    struct other_ending ending; /* the first that the latest verdict has noted, if it `has_ending` */
+    bool has_ending;
     uint64_t events_for_endings;
     bool looks_for_endings, has_tried_restarts;
     uint8_t *says_ending;              /* by line of the file's rules: see says_how_a_run_ends() */

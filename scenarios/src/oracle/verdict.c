@@ -292,6 +292,7 @@ static bool judge_when_settled(struct result_judge *j, struct sim *sim, struct r
 bool result_judge(struct result_judge *j, struct sim *sim, struct result_verdict *verdict)
 {
     j->excused = excuses_of_run(sim);
+    j->has_ending = false;
     bool is_judged = try_to_judge(j, sim, false, verdict);
     const bool has_unknown_line = j->has_unknown_line; /* set by result_line_comes_true() in play_on.c */
     if (!is_judged)
@@ -300,6 +301,7 @@ bool result_judge(struct result_judge *j, struct sim *sim, struct result_verdict
     if (is_unknown && !is_worse_than_half_done(verdict->kind))
         verdict->kind = unknown_future(j, verdict);
     j->has_unknown_line = false;
+    verdict->ending = j->has_ending && verdict->kind < RESULT_HALF_DONE ? &j->ending : NULL;
     return !j->arena.failed;
 }
 
@@ -329,8 +331,9 @@ bool result_stays_right(struct result_judge *j, struct sim *sim, struct result_v
     if (all == NULL || a_job_waits(j) || !matches_whole_reference(j, &j->got, unbroken_references(all)))
         return false;
     if (j->looks_for_endings) {
+        j->has_ending = false;
         const bool is_fault_free = is_fault_free_ending(j, sim, &j->got, &run.starts);
-        if (!is_fault_free)
+        if (!is_fault_free || j->has_ending) /* a dead job is an ending too */
             return false;
     }
     if (!run.fault_lasts)

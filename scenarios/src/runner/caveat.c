@@ -58,7 +58,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_DEPLOY_ORDER] = {"deploy-order", "a deployment that starts the new process of {what} first",
                              .doubt = DOUBT_ROLLING},
     [CAVEAT_STATED_START] = {"stated-start", "late starts of {what}, which the file rules out", .doubt = DOUBTS},
-    [CAVEAT_OPEN_STARTS] = {"open-starts", "some start times of {what}", .doubt = DOUBT_STARTS},
+    [CAVEAT_OPEN_STARTS] = {"open-starts", "some start times of {what}", DOUBT_STARTS,
+                            "some start times of {what} were not tried"},
     [CAVEAT_NEVER_COMPLETED] = {"never-completed", "the jobs of {what} that are never completed",
                                 .doubt = DOUBT_UNDONE},
     [CAVEAT_ALWAYS_REFUSED] = {"always-refused", "the writes of {what}, which never succeed", .doubt = DOUBT_UNDONE},
@@ -80,7 +81,9 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_STOPPED] = {"stopped-early", NULL, DOUBTS, "some runs stopped at an error or a limit"},
     [CAVEAT_OLD_SHARD] = {"old-shard", NULL, DOUBTS, "an earlier version judged some shards, so run those again"},
     [CAVEAT_FALSE_LINE] = {"false-line", NULL, DOUBTS, "{what} is false in the file's own run"},
-    [CAVEAT_UNCOUNTED_HARM] = {"uncounted-harm", NULL, DOUBTS, "some runs do harm that only `--find harm` counts"},
+    [CAVEAT_UNCOUNTED_HARM] = {"uncounted-harm", NULL, DOUBTS, "some runs do harm"},
+    [CAVEAT_HALF_DONE] = {"half-done", NULL, DOUBTS, "some runs leave work half done"},
+    [CAVEAT_ENDING] = {"other-ending", NULL, DOUBTS, "some runs have an ending that only a fault leads to"},
 };
 
 uint32_t caveats_count(const struct caveats *all, caveat_set kinds)

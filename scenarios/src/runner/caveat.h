@@ -3,7 +3,7 @@
  * caveat.h - the list of what a run or a search has not judged, has excused, or was told to ignore.
  *
  * A *caveat* qualifies an answer. For example, `ignore rule no-stale-write` gives a CAVEAT_IGNORED_RULE with that
- * rule's name. Reports, JSON and `--strict` read the same list. To add a kind, extend the enum, give the kind a row in
+ * rule's name. Reports, JSON and the exit status read the same list. To add a kind, extend the enum, give the kind a row in
  * caveat_table (caveat.c), and call caveats_add() where it is detected. That table also says what each kind means.
  */
 #ifndef FENCEPOST_SCENARIOS_CAVEAT_H
@@ -49,7 +49,9 @@ enum caveat_kind {
     CAVEAT_STOPPED,
     CAVEAT_OLD_SHARD,
     CAVEAT_FALSE_LINE,
-    CAVEAT_UNCOUNTED_HARM,
+    CAVEAT_UNCOUNTED_HARM, /* only in shards of earlier versions */
+    CAVEAT_HALF_DONE,      /* ASKS_HALF_DONE */
+    CAVEAT_ENDING,         /* ASKS_ENDING */
     CAVEAT_SKEW_COMBINATIONS,
     CAVEAT_SERVED,
     CAVEAT_HELD_BACK,       /* see RAN_HELD */
@@ -76,7 +78,7 @@ struct caveat_row {
     const char *name;  /* in JSON */
     const char *words; /* a template, for all caveats of this kind together: {what} is "lines 3 and 4", or the names */
     enum doubt doubt;  /* the doubt with which `check` says "SAFE, if"; DOUBTS: `check` only lists the caveat */
-    /* Why --strict does not pass, as a clause, if the user asked for this to be judged; else NULL. */
+    /* Why `run` or a search does not pass, as a clause; NULL: it passes all the same. */
     const char *reason;
 };
 extern const struct caveat_row caveat_table[CAVEAT_KINDS];

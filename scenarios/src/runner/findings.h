@@ -20,6 +20,7 @@ struct judgement {
     enum severity severity; /* the worst of all */
     rule_set harms;         /* the rules whose findings are harm */
     rule_set damage;        /* the rules that broke and are about data or a requirement, also if they are excused */
+    rule_set questions; /* those of RUN_QUESTIONS (judgement.h) that the run raises, and the file has not answered */
     uint32_t n;
     struct run_finding finding[RULES + 3]; /* the violations in their order, the result, an `always`, an error */
 };

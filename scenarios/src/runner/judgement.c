@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * judgement.c - gives each finding of a run its severity, lists what was left unjudged, and says what makes each
- * command fail. judgement.h defines the terms.
+ * judgement.c - gives each finding of a run its severity, lists what was left unjudged, and says what each
+ * command counts. judgement.h defines the terms.
  *
  * judge() collects the violations, the verdict on the result, the first false `always` line and any error. For each,
  * severity_under() combines the rule with its circumstances. The run's severity is the worst of them.
@@ -103,7 +103,7 @@ static ns first_false_always(const struct run *r)
 static void judge(const struct run *r, const struct violation *v, uint32_t n, bool has_result, struct judgement *out)
 {
     out->severity = SEVERITY_NONE;
-    out->harms = out->damage = out->n = 0;
+    out->harms = out->damage = out->questions = out->n = 0;
     for (uint32_t i = 0; i < n; i++) {
         struct run_finding f = {.rule = v[i].invariant, .violation = i, .at = v[i].at};
         f.is_failure = r->counted >> f.rule & 1;
@@ -113,8 +113,12 @@ static void judge(const struct run *r, const struct violation *v, uint32_t n, bo
     }
     const uint32_t of_result = has_result ? result_rule(r->result.kind) : NONE32;
     /* A warning that the case names in `signs` is already among the violations. */
-    if (of_result != NONE32 && !((r->c->signs | r->model.hidden_rules) >> of_result & 1))
+    if (of_result != NONE32 && !((r->c->signs | r->model.hidden_rules) >> of_result & 1)) {
         add(out, finding_at(of_result, sim_now(r->sim)), false);
+        out->questions |= of_result == INV_WHOLE_WORK ? RULE_BIT(ASKS_HALF_DONE) : 0;
+    }
+    if (has_result && r->result.ending != NULL && !(r->c->confirmed >> DOUBT_ENDING & 1))
+        out->questions |= RULE_BIT(ASKS_ENDING);
     if (has_result && r->result.may_be_wrong)
         add(out, finding_at(INV_RIGHT_RESULT, sim_now(r->sim)), true);
     if (r->c->n_expectations > 0 && first_false_always(r) != NS_NEVER)
@@ -177,7 +181,8 @@ bool complete_judgement(struct run *r)
         return true;
     if (r->verdict == VERDICT_ERROR || !(r->options & SIM_KEEP_TRACE) || r->judgement.harms & certain & ~ALWAYS_WANTED)
         return judge_deadlock(r);
-    r->compared = REPLAY(CASE_COMPILED(r->c), .rules = {.is_changed = true, .judges_result = true});
+    r->compared = REPLAY(CASE_COMPILED(r->c),
+                         .rules = {.is_changed = true, .judges_result = true, .asks_about_ending = true});
     if (r->compared != NULL && r->compared->n_violations == r->n_violations) /* nodes in C may not repeat a run */
         r->judgement = r->compared->judgement;
     return r->compared != NULL;
@@ -326,9 +331,8 @@ void caveats_add_run(struct arena *arena, struct caveats *all, const struct run 
     }
 }
 
-/* --- what makes a command fail --------------------------------------------------------------------------------- */
+/* --- what each command counts ---------------------------------------------------------------------------------- */
 
-/* The commands differ because their exit statuses are promised. */
 static const struct threshold_row {
     bool by_severity; /* else all failures and protocol rules count, and the warnings that the case names */
     rule_set besides; /* rules that count in either case */
@@ -383,25 +387,4 @@ rule_set stated_rules(const struct compiled *c)
         if (c->expectations[i].when == EXPECT_ALWAYS)
             rules |= ALWAYS_WANTED;
     return rules;
-}
-
-rule_set strict_rules(const struct compiled *c)
-{
-    if (!c->violates)
-        return threshold_rules(c, THRESHOLD_HARM);
-    rule_set rules = stated_rules(c);
-    for (uint32_t i = 0; i < c->n_expected; i++)
-        rules &= ~c->expected[i].rules;
-    return rules;
-}
-
-/* The lines of a case that says `until mended` are about its mended form, which has to hold. */
-enum strict_result strict_result(const struct run *r)
-{
-    const struct judgement *j = &r->judgement;
-    if (r->c->to_mend && !r->mended)
-        return STRICTLY_TRUE;
-    if (j->harms & (r->mended ? UINT64_MAX : strict_rules(r->c)))
-        return STRICTLY_FALSE;
-    return run_unjudged(r) != 0 ? STRICTLY_NOT_JUDGED : STRICTLY_TRUE;
 }

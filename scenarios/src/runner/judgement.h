@@ -5,7 +5,8 @@
  *     detectors -> judgement of a run -> answer of a search -> words, JSON, exit status
  *
  * The detectors are the rules, the judge of results, and the `always` lines. The judgement gives each of their findings
- * its severity (model/plan/severity.h). A command's *threshold* says which findings make that command fail.
+ * its severity (model/plan/severity.h). A command's *threshold* says which findings it counts, and passing.h gives
+ * the exit status.
  *
  * A *circumstance* is a fact that raises or excuses a finding, such as a clock that was stepped. *Harm* is the severity
  * SEVERITY_HARM. A *sign* is a rule that is only a warning, unless the case names it. `ran` is an array of flags in
@@ -19,12 +20,16 @@
 
 /* Raise it when some schedule gets another verdict than in the last release. Saved searches, shards and shared proofs
  * record it, because a schedule that another judge has passed may fail today. Files without it count as version 0. */
-#define JUDGE_VERSION 1
+#define JUDGE_VERSION 2
 
 /* A false `always` line and an error of a program count as rules, with the highest bits of a rule_set. */
 enum { RULE_ERROR = 62, RULE_ALWAYS = 63 };
 #define ALWAYS_WANTED RULE_BIT(RULE_ALWAYS)
 #define ERRORS_WANTED RULE_BIT(RULE_ERROR)
+/* So do the two questions about how a run ended: may work stay half done, and may a fault lead to this ending? */
+enum { ASKS_HALF_DONE = 55, ASKS_ENDING = 56 };
+#define RUN_QUESTIONS (RULE_BIT(ASKS_HALF_DONE) | RULE_BIT(ASKS_ENDING))
+static_assert(RULES <= ASKS_HALF_DONE, "these bits are no rule's");
 #define RULES_OF_FILE (RULE_BIT(RULES) - RULE_BIT(INVARIANTS))
 
 /* The file need not have asked for these. For no-stale-write, it is the lock of a write that may be assumed. */
@@ -78,10 +83,5 @@ rule_set signs_among(rule_set rules);
 /* What is harm without any circumstance. A search prefers to show these. */
 rule_set usual_harms(void);
 rule_set stated_rules(const struct compiled *c); /* those that judge lines which the user wrote */
-
-/* For `--strict` of `run`, `fuzz` and `exhaust`: the rules whose harm fails the case, beside its threshold. */
-rule_set strict_rules(const struct compiled *c);
-enum strict_result { STRICTLY_TRUE, STRICTLY_FALSE, STRICTLY_NOT_JUDGED };
-enum strict_result strict_result(const struct run *r);
 
 #endif

@@ -17,8 +17,8 @@
 #include "scenarios/src/runner/run.h"
 
 /* The order is from best to worst. */
-enum standing { STANDING_PASSES, STANDING_OPEN, STANDING_FAILS };
-static inline enum standing worse_standing(enum standing a, enum standing b) { return a > b ? a : b; }
+enum case_standing { STANDING_PASSES, STANDING_OPEN, STANDING_FAILS };
+static inline enum case_standing worse_standing(enum case_standing a, enum case_standing b) { return a > b ? a : b; }
 
 /* What a command has learnt about one case. */
 struct case_facts {
@@ -28,15 +28,23 @@ struct case_facts {
     bool has_question;
     bool is_unjudged; /* a requirement or a result was not judged, or a search did not finish */
 };
-enum standing standing_of(struct case_facts facts);
+enum case_standing standing_of(struct case_facts facts);
 
 struct prediction {
     bool harm;
     bool half_done; /* it says `violates whole-work`, and its own run does that. So that is no question */
+    rule_set named; /* the rules after `violates` */
 };
 /* From the case's own run, which was replayed FOR_JUDGEMENT. */
 struct prediction prediction_of_run(const struct run *own);
 /* The same for a case with its own faults. It plays that run if the case says `violates`. False: no memory. */
 bool prediction_of_case(const struct compiled *c, struct prediction *out);
+
+/* The rules whose harm fails the case. A prediction never covers a line of the user's that it does not name. */
+rule_set unpredicted_harms(const struct compiled *c, struct prediction predicted);
+rule_set questions_to_ask(struct prediction predicted); /* of RUN_QUESTIONS */
+
+/* For `run`. r was replayed FOR_JUDGEMENT. */
+enum case_standing run_standing(const struct run *r);
 
 #endif

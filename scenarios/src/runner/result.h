@@ -115,6 +115,8 @@ struct result_verdict {
     struct deadlocked deadlocked[DEADLOCK_TOLD_MAX]; /* the first of them */
     /* This run's result, and the most similar one without faults, or NULL. They last until the judge's next verdict. */
     const struct result *got, *nearest;
+    /* Below RESULT_HALF_DONE: the run's ending, if only a fault leads to it; else NULL. It lasts as long. */
+    const struct other_ending *ending;
 };
 
 /* The rule that a verdict breaks; NONE32: none. */
@@ -213,7 +215,7 @@ struct endings {
         struct result_entry entry[ENDING_PLACES_MAX];
     } ending[ENDINGS_MAX];
 };
-/* Right results are examined only while this is on, because that takes further runs. j may be NULL. */
+/* A right result is examined only while this is on, because that takes further runs. j may be NULL. */
 void result_look_for_endings(struct result_judge *j, bool is_wanted);
 const struct endings *result_endings(const struct result_judge *j); /* of its verdicts so far */
 /* Adds the ending of the run s to `all`, if only a fault leads to it. `all` is for the case with these `names`. */

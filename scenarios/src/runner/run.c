@@ -508,6 +508,11 @@ uint32_t run_missed(const struct run *r, uint32_t *first)
 static bool go_on(struct run *r, const struct run_options *options)
 {
     bool watched = options != NULL && options->after != NULL;
+    const ns lasts_until = r->lasts_until;
+    if (options != NULL && options->earlier_end != NULL) {
+        sim_limit_time(r->sim, options->earlier_end->horizon);
+        r->lasts_until = options->earlier_end->lasts_until;
+    }
     under_way = r->sim;
     if (r->c->n_expectations == 0 && r->model.n_sometimes == 0 && r->succession.lock == NONE16 &&
         !own_rules_may_wait(r->sim))
@@ -518,6 +523,8 @@ static bool go_on(struct run *r, const struct run_options *options)
                 options->after(options->context, r->sim);
     bool good = run_finish(r);
     under_way = NULL;
+    sim_limit_time(r->sim, NS_NEVER);
+    r->lasts_until = lasts_until;
     return good;
 }
 

@@ -58,6 +58,10 @@ enum choice_state { CHOICE_FALSE, CHOICE_TRUE, CHOICE_FAILED };
 /* The most that is kept of what stays undecided: two invariants of each job or row, and a few registers. */
 #define UNDECIDED_MAX (2 * RESOURCES_MAX + 32)
 
+struct until {
+    ns horizon, lasts_until; /* as in a compiled case */
+};
+
 struct run_options {
     bool plain;                                  /* expectations are judged */
     choose_fn choose;                            /* NULL: nobody */
@@ -65,6 +69,7 @@ struct run_options {
     void *context;                               /* of both */
     void (*begun)(void *context, struct sim *s); /* at time 0, before any event. NULL: nobody */
     bool may_repeat;                             /* `begun` resets the context, so the run can be played again */
+    const struct until *earlier_end;             /* in place of the end of the case. NULL: that stays */
 };
 
 /* Who has led in a seeded run, or else held its first lock. */
@@ -159,9 +164,6 @@ struct replay_faults {
     struct omission *omission; /* as in struct model_plan */
 };
 
-struct until {
-    ns horizon, lasts_until; /* as in a compiled case */
-};
 struct replay_ending {
     enum { ENDING_OWN, ENDING_UNTIL, ENDING_EVENTS, ENDING_RECORDS, ENDING_NEVER } kind;
     union {
@@ -179,9 +181,10 @@ struct reference_run {
 };
 struct replay_rules {
     enum { JUDGING_OWN, JUDGING_SEARCH, JUDGING_FOUND, JUDGING_REFERENCE } kind;
-    bool is_changed;    /* the run is not plain */
-    bool judges_result; /* its verdict counts the result only if the case names it */
-    rule_set signs;     /* they count as if the case named them */
+    bool is_changed;        /* the run is not plain */
+    bool judges_result;     /* its verdict counts the result only if the case names it */
+    bool asks_about_ending; /* its judge also finds out whether only a fault leads to it. FOR_JUDGEMENT implies this */
+    rule_set signs;         /* they count as if the case named them */
     union {
         const struct compiled *search;
         const struct reference_run *reference;

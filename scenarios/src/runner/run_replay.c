@@ -175,6 +175,11 @@ static bool line_comes_true(void *run, const struct own_line *l, enum remedy how
     return comes_true;
 }
 
+static bool reads_judgement(const struct replay *x)
+{
+    return x->reads.what == FOR_JUDGEMENT || x->reads.what == FOR_BRIEF_JUDGEMENT;
+}
+
 /* Allocates a run with these SIM_x options, in which the `unjudged` rules are off. NULL: no memory. */
 static struct run *new_with(const struct compiled *c, const struct replay *x, unsigned options, rule_set unjudged)
 {
@@ -195,6 +200,8 @@ static struct run *new_with(const struct compiled *c, const struct replay *x, un
     r->counted = threshold_rules(c, THRESHOLD_RUN);
     bool judges = x->rules.judges_result || c->signs & RULES_OF_RESULTS;
     r->judge = c->judge != NULL || !judges ? c->judge : result_judge_new(c);
+    if (r->judge != c->judge && (x->rules.asks_about_ending || reads_judgement(x)))
+        result_look_for_endings(r->judge, true);
     r->model.roles = r->judge != NULL ? result_roles(r->judge) : r->model.roles;
     /* The model asks `omission` only in a run that notes its lines. */
     const bool notes_lines = r->model.ran == NULL &&
@@ -332,8 +339,7 @@ static struct run *played(const struct compiled *c, const struct replay *x)
         run_free(r); /* only a kept trace stops at `limit records` */
     }
     struct run *r = played_for_trace(c, x);
-    const bool is_judged = x->reads.what == FOR_JUDGEMENT || x->reads.what == FOR_BRIEF_JUDGEMENT;
-    return kept_if(r == NULL || !is_judged || complete_judgement(r), r);
+    return kept_if(r == NULL || !reads_judgement(x) || complete_judgement(r), r);
 }
 
 /* Finding the tied lines (tied_lines.h) costs a run. A run that breaks no line does not depend on them, unless the

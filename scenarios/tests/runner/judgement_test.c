@@ -3,13 +3,14 @@
  * judgement_test.c - the severity of a run, and what `--strict` makes of it.
  */
 #include "scenarios/src/runner/judgement.h"
+#include "scenarios/src/runner/passing.h"
 #include "scenarios/tests/played.h"
 #include "sim/tests/test.h"
 
-static bool is_judged(const char *text, enum severity severity, enum strict_result strictly)
+static bool is_judged(const char *text, enum severity severity, enum case_standing standing)
 {
     struct played_case p = played(text, "c", 0);
-    const bool same = p.run != NULL && p.run->judgement.severity == severity && strict_result(p.run) == strictly;
+    const bool same = p.run != NULL && p.run->judgement.severity == severity && run_standing(p.run) == standing;
     played_free(&p);
     return same;
 }
@@ -24,10 +25,10 @@ static bool is_judged(const char *text, enum severity severity, enum strict_resu
 
 TEST("an excuse is proved, refuted or unknown")
 {
-    CHECK(is_judged(WRITERS(STALE, "w1 w2", "write db/x 1") PAUSE, SEVERITY_BROKEN_PROMISE, STRICTLY_TRUE));
-    CHECK(is_judged(WRITERS(STALE, "w1 w2", TWO_PRICES) PAUSE, SEVERITY_HARM, STRICTLY_TRUE));
-    CHECK(is_judged(WRITERS(STALE, SIX, TWO_PRICES) PAUSE, SEVERITY_HARM, STRICTLY_TRUE));
-    CHECK(is_judged(WRITERS(STALE, SIX, "write db/x 1") PAUSE, SEVERITY_NOT_COMPARED, STRICTLY_TRUE));
+    CHECK(is_judged(WRITERS(STALE, "w1 w2", "write db/x 1") PAUSE, SEVERITY_BROKEN_PROMISE, STANDING_PASSES));
+    CHECK(is_judged(WRITERS(STALE, "w1 w2", TWO_PRICES) PAUSE, SEVERITY_HARM, STANDING_PASSES));
+    CHECK(is_judged(WRITERS(STALE, SIX, TWO_PRICES) PAUSE, SEVERITY_HARM, STANDING_PASSES));
+    CHECK(is_judged(WRITERS(STALE, SIX, "write db/x 1") PAUSE, SEVERITY_NOT_COMPARED, STANDING_PASSES));
 }
 
 #define DEPOSIT "retry every 1s:\n    read db/n as n\n    if n = none: let n = 0\n    write db/n n + 1"
@@ -35,29 +36,28 @@ TEST("an excuse is proved, refuted or unknown")
 
 TEST("a repeated deposit never passes, however many workers there are")
 {
-    CHECK(is_judged(WRITERS("holds", "w1 w2", DEPOSIT) LOST_ANSWER, SEVERITY_HARM, STRICTLY_FALSE));
-    CHECK(is_judged(WRITERS("holds", SIX, DEPOSIT) LOST_ANSWER, SEVERITY_NOT_COMPARED, STRICTLY_NOT_JUDGED));
-    CHECK(is_judged(WRITERS("holds", SIX, DEPOSIT), SEVERITY_NONE, STRICTLY_TRUE));
+    CHECK(is_judged(WRITERS("holds", "w1 w2", DEPOSIT) LOST_ANSWER, SEVERITY_HARM, STANDING_FAILS));
+    CHECK(is_judged(WRITERS("holds", SIX, DEPOSIT) LOST_ANSWER, SEVERITY_NOT_COMPARED, STANDING_OPEN));
+    CHECK(is_judged(WRITERS("holds", SIX, DEPOSIT), SEVERITY_NONE, STANDING_PASSES));
 }
 
 TEST("a false line passes only if the case predicts it by name")
 {
     CHECK(is_judged(WRITERS(STALE, "w1 w2", TWO_PRICES) PAUSE "at end: expect db/x = 2\n", SEVERITY_HARM,
-                    STRICTLY_FALSE));
+                    STANDING_FAILS));
     CHECK(is_judged(WRITERS(STALE " and at-end", "w1 w2", TWO_PRICES) PAUSE "at end: expect db/x = 2\n", SEVERITY_HARM,
-                    STRICTLY_TRUE));
+                    STANDING_PASSES));
 }
 
 #define WITH_RULE(line) WRITERS("holds", "w1 w2", TWO_PRICES) "until 10s\nrule r \"r\"\n  " line "\n"
 
 TEST("a line is true, false or not judged")
 {
-    CHECK(is_judged(WITH_RULE("after w1 acquires l within 1m: expect db/x = 2"), SEVERITY_NONE, STRICTLY_TRUE));
-    CHECK(is_judged(WITH_RULE("after w1 acquires l within 1s: expect db/x = 2"), SEVERITY_HARM, STRICTLY_FALSE));
-    CHECK(is_judged(WITH_RULE("after w1 acquires l within 1m: expect db/x = 3"), SEVERITY_NONE, STRICTLY_NOT_JUDGED));
-    CHECK(is_judged(WITH_RULE("after w1 crashes: expect db/x = 3"), SEVERITY_NONE, STRICTLY_NOT_JUDGED));
-    CHECK(is_judged(WRITERS("holds", "w1 w2", "write db/x 1\n  if 1 = 2: expect 1 = 1"), SEVERITY_NONE,
-                    STRICTLY_NOT_JUDGED));
+    CHECK(is_judged(WITH_RULE("after w1 acquires l within 1m: expect db/x = 2"), SEVERITY_NONE, STANDING_PASSES));
+    CHECK(is_judged(WITH_RULE("after w1 acquires l within 1s: expect db/x = 2"), SEVERITY_HARM, STANDING_FAILS));
+    CHECK(is_judged(WITH_RULE("after w1 acquires l within 1m: expect db/x = 3"), SEVERITY_NONE, STANDING_OPEN));
+    CHECK(is_judged(WITH_RULE("after w1 crashes: expect db/x = 3"), SEVERITY_NONE, STANDING_OPEN));
+    CHECK(is_judged(WRITERS("holds", "w1 w2", "write db/x 1\n  if 1 = 2: expect 1 = 1"), SEVERITY_NONE, STANDING_OPEN));
 }
 
 #define DEADLOCK                                                                                                   \
@@ -67,8 +67,8 @@ TEST("a line is true, false or not judged")
 
 TEST("a deadlock has one severity, whether a limit or `until` ends its run")
 {
-    CHECK(is_judged(DEADLOCK, SEVERITY_HARM, STRICTLY_FALSE));
-    CHECK(is_judged(DEADLOCK "until 5m\n", SEVERITY_HARM, STRICTLY_FALSE));
-    CHECK(is_judged(DEADLOCK "ignore rule right-result\n", SEVERITY_NONE, STRICTLY_TRUE));
-    CHECK(is_judged(DEADLOCK "ignore rule right-result\nuntil 5m\n", SEVERITY_NONE, STRICTLY_TRUE));
+    CHECK(is_judged(DEADLOCK, SEVERITY_HARM, STANDING_FAILS));
+    CHECK(is_judged(DEADLOCK "until 5m\n", SEVERITY_HARM, STANDING_FAILS));
+    CHECK(is_judged(DEADLOCK "ignore rule right-result\n", SEVERITY_NONE, STANDING_PASSES));
+    CHECK(is_judged(DEADLOCK "ignore rule right-result\nuntil 5m\n", SEVERITY_NONE, STANDING_PASSES));
 }
