@@ -168,15 +168,21 @@ static uint64_t hash_case(const struct design *d, bool with_gates)
     char *text = scenario_print_found(d->bare, d->case_index, &(struct finding){.claim = "holds"}, &n);
     if (text == NULL)
         return d->case_index + UINT64_C(1); /* it differs from the other cases of its file */
-    /* The printed claim is only "holds". It lacks the further rules that the case names, as in `holds and RULE`. */
-    uint64_t h = d->c == NULL ? 0 : d->c->signs;
+    /* The printed claim is only "holds". It lacks the warnings that the case watches, as in `violates RULE`, and those
+     * that it makes harm, as in `holds and RULE`. */
+    uint64_t h = d->c == NULL ? 0 : hash_step(d->c->signs, d->c->required);
     for (const char *line = text; line < text + n; line += strcspn(line, "\n") + 1)
         h = hash_line(d, h, line, with_gates);
     free(text);
     return h;
 }
 
-uint64_t design_hash(const struct design *d) { return hash_case(d, true); }
+/* The printed case lacks the safeguards that change nothing. But a case that names one is meant as another design. */
+uint64_t design_hash(const struct design *d)
+{
+    const uint64_t h = hash_case(d, true);
+    return d->c == NULL ? h : hash_step(hash_step(h, d->c->asked_for), d->c->declined);
+}
 
 struct design_kin design_kin(const struct design *d)
 {
