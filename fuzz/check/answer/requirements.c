@@ -264,9 +264,9 @@ bool mark_broken(struct answer *a, const struct design *d, enum row row, const s
     for (uint32_t i = 0; x.r != NULL && i < x.r->n_violations; i++) {
         uint32_t rule = x.r->violation[i].invariant;
         /* A replay knows no excuse for a fault that never ends. So only the search can say that it loses a job,
-         * or breaks a rule of the file. */
+         * or breaks a rule of the file. A run without faults needs no such excuse. */
         const char *name = rule_of(&x.c->model, rule)->name;
-        const bool may_have_excuse = rule >= INVARIANTS || rule == INV_NO_LOST_JOB;
+        const bool may_have_excuse = x.c->sim.n_faults > 0 && (rule >= INVARIANTS || rule == INV_NO_LOST_JOB);
         const bool is_reported_by_search = RULE_BIT(rule) == cell->rule_bit;
         bool counts = !may_have_excuse || is_reported_by_search ||
                       (strcmp(name, END_RULE) == 0 && all_faults_have_ended(&x));
@@ -300,7 +300,7 @@ static bool violates_line(const struct cell_run *x, const struct own_line *l)
 }
 
 /* A search may have an excuse for a deadline or an `at end` line that the replay of its faults does not know. Then the
- * requirement is undecided. */
+ * requirement is undecided, unless the fault is single: its own search has tried those. */
 static void mark_lines(struct answer *a, const struct design *d, enum row row, const struct check_cell *cell)
 {
     struct cell_run x = design_replay(d, cell);
@@ -313,7 +313,7 @@ static void mark_lines(struct answer *a, const struct design *d, enum row row, c
             continue;
         if (cell->own_faults || (l->when != OWN_END && l->within == 0))
             (void)requirement_break(r, row, cell);
-        else
+        else if (row == ROW_SEVERAL)
             r->state = REQUIREMENT_UNDECIDED;
     }
     cell_run_free(&x);
@@ -337,6 +337,14 @@ static bool all_stated_are_broken(const struct answer *a)
     return true;
 }
 
+static bool some_stated_is_open(const struct answer *a)
+{
+    for (const struct requirement *r = a->requirements.row; r < LIST_END(&a->requirements); r++)
+        if (r->source == SOURCE_STATED && r->state == REQUIREMENT_UNDECIDED)
+            return true;
+    return false;
+}
+
 void mark_broken_by_other_runs(struct answer *a, const struct design *d)
 {
     if (all_stated_are_broken(a))
@@ -348,4 +356,7 @@ void mark_broken_by_other_runs(struct answer *a, const struct design *d)
             mark_example(a, d, ROW_OWN_FAULTS, &cell);
     }
     mark_example(a, d, ROW_SEVERAL, &d->cell[ROW_SEVERAL]);
+    /* The searches for single requirements may have ended early, before they came to these examples. */
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS && some_stated_is_open(a); row++)
+        mark_example(a, d, row, &d->cell[row]);
 }
