@@ -11,6 +11,7 @@
 #include "reports/cli/usage.h"
 #include "reports/options/front.h"
 #include "reports/options/json_errors.h"
+#include "reports/options/own_files.h"
 #include "reports/real/real_commands.h"
 #include "reports/search/looking.h"
 #include "reports/text/template.h"
@@ -924,13 +925,6 @@ static bool is_help(const char *word)
     return strcmp(word, "--help") == 0 || strcmp(word, "-h") == 0 || strcmp(word, "help") == 0;
 }
 
-/* `check` of a model asks more narrowly itself. */
-static bool would_lose_index(const struct options *o, const struct command *c)
-{
-    return o->output != NULL && (c->bit & (ON_REPORT | ON_COVERAGE) || (c->bit == ON_CHECK && o->real)) &&
-           front_would_lose(o->output, "index.html", PAGE_MARK);
-}
-
 static int put_json_errors(int status)
 {
     struct text t = {0};
@@ -963,15 +957,14 @@ static int run_command(const struct command *c, const char *program, int argc, c
     files_reports_dot_real = o.real;
     if (status == STATUS_GOOD && !o.help)
         status = command_is_real(&o, &is_real);
+    if (status == STATUS_GOOD && !o.help && c->bit & (ON_REPORT | ON_COVERAGE | ON_CHECK))
+        status = own_files_check_page(o.output, "index.html");
     if (o.without_all)
         o.without = ALL_GATES & ~o.put_back;
     if (status == STATUS_GOOD && o.help) {
         status = put_help(c, false);
     } else if (status == STATUS_GOOD && o.n_operands < c->least) {
         front_complain("%s takes %s; for example: %s", argv[0], c->operands, c->example);
-        status = STATUS_WRONG;
-    } else if (status == STATUS_GOOD && would_lose_index(&o, c)) {
-        front_complain("%s/index.html is no page of Fencepost, and would be lost; choose another folder", o.output);
         status = STATUS_WRONG;
     } else if (status == STATUS_GOOD && is_real) {
         status = command_real(&o, c->name);

@@ -203,6 +203,13 @@ shrink() {
     COLUMNS=${COLUMNS:-80} fencepost shrink ${V:+-v} "$SCENARIO" "$input" -o "$work/$1.fence" 2>"$work/$1.txt" || { cat "$work/$1.txt" >&2; exit 1; }
 }
 
+# The program checks the file of -o before it reads its scenario. So it can say before the search that one is the user's.
+check_outputs() {
+    for output in "$work/finding.fence" "$work/harm.fence"; do
+        if "$BUILD/fencepost" shrink -o "$output" /dev/null 2>&1 | grep -q 'would be lost'; then would_lose "$output" BUILD; fi
+    done
+}
+
 # tells NAME PATTERN: wherever the lines of that answer wrap.
 tells() { tr '\n' ' ' <"$work/$1.txt" | grep -Eq "(SPLIT-BRAIN|Overlap in)$2"; }
 
@@ -254,6 +261,7 @@ fuzzer= broken= failing_seed=
 if [ -n "${SCENARIO:-}" ]; then
     given_case=$FENCEPOST_CASE
     build_program
+    check_outputs
     ask_program
     [ -n "$given_case" ] || name_other_cases
 fi

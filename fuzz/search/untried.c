@@ -5,6 +5,8 @@
  */
 #include "fuzz/search/untried.h"
 
+#include <stdio.h>
+
 /* `losing unsynced` and `losing memory` are a plain crash wherever there is nothing of that kind to lose. */
 static bool has_option(const struct fault_plan *may, const struct fault_plan *f)
 {
@@ -62,7 +64,7 @@ static bool all_are_offered(const struct space *sp, const struct fault_plan *may
 static bool is_tried_in_full(const struct space *sp, const struct fault_plan *may)
 {
     if (kind_has(may->kind, KIND_SIDES))
-        return (may->all ? sp->c.sim.n_machines : may->a.n) <= MACHINES_SPLIT && sp->c.sim.n_machines <= 64;
+        return (may->all ? sp->c.sim.n_machines : may->a.n) <= MACHINES_SPLIT;
     for (const struct offer *o = sp->offers + sp->first_skew; o < sp->offers + sp->first_order; o++)
         if (may->kind == FAULT_SKEW && fault_names_machine(&sp->c.sim, may, o->machine) && o->most < may->amount)
             return false;                          /* the file's own jumps have used up a part of the bound */
@@ -71,11 +73,29 @@ static bool is_tried_in_full(const struct space *sp, const struct fault_plan *ma
     return all_are_offered(sp, may, may->a) && (!fault_has_ends(may) || all_are_offered(sp, may, may->b));
 }
 
+bool is_too_large_to_partition(const struct compiled *c)
+{
+    bool is_allowed = c->n_mays == 0;
+    for (uint32_t i = 0; i < n_allowing(c); i++)
+        is_allowed |= kind_has(c->mays[i].kind, KIND_SIDES);
+    for (uint32_t i = 0; i < c->n_nots; i++)
+        is_allowed &= !(kind_has(c->nots[i].kind, KIND_SIDES) && c->nots[i].all);
+    return is_allowed && c->sim.n_machines > 64; /* a side is a set of bits */
+}
+
 void caveats_add_untried(struct arena *arena, struct caveats *all, const struct space *sp,
                          const struct compiled *written)
 {
     const struct compiled *lines = written != NULL && n_allowing(written) == n_allowing(&sp->c) ? written : &sp->c;
-    for (uint32_t i = 0; i < n_allowing(&sp->c); i++)
-        if (!is_tried_in_full(sp, &sp->c.mays[i]))
+    const bool lacks_partitions = is_too_large_to_partition(&sp->c);
+    if (lacks_partitions) {
+        char machines[sizeof "4294967295"];
+        (void)snprintf(machines, sizeof machines, "%u", (unsigned)sp->c.sim.n_machines);
+        caveats_add(arena, all, (struct caveat){.kind = CAVEAT_NO_PARTITIONS, .name = machines});
+    }
+    for (uint32_t i = 0; i < n_allowing(&sp->c); i++) {
+        const struct fault_plan *may = &sp->c.mays[i];
+        if (!(lacks_partitions && kind_has(may->kind, KIND_SIDES)) && !is_tried_in_full(sp, may))
             caveats_add(arena, all, (struct caveat){.kind = CAVEAT_UNTRIED_MAY, .line = lines->mays[i].line});
+    }
 }

@@ -41,6 +41,7 @@ struct text checked_gap(const struct design *d)
     case GAP_ALIVE_FAILS: return mishap_text(MISHAP_ALIVE_FAILS);
     case GAP_RACE: return mishap_text(MISHAP_RACE);
     case GAP_TOO_MANY_TURNS: return mishap_text(MISHAP_TOO_MANY_TURNS);
+    case GAP_NO_PARTITIONS: return PHRASE(TOO_MANY_MACHINES ". Use fewer, or rule partitions out with `may` lines");
     case GAP_ONE_WORKER:
         return PHRASE("only one worker asks for {:shown}, so nobody competes for it. Add a second worker", name);
     case GAP_NO_TAKEOVER:

@@ -15,6 +15,7 @@
 #include <sys/stat.h>
 
 #include "reports/cli/grade_command.h"
+#include "reports/options/own_files.h"
 #include "reports/search/looking.h"
 #include "reports/survey/survey.h"
 #include "reports/text/template.h"
@@ -253,7 +254,7 @@ static int check_command_line(const struct options *o)
         front_complain("%s is for one file, not for several or a folder", o->fix != NULL ? "--fix" : "--vary");
     else if (o->output != NULL && (o->output[0] == '\0' || (stat(o->output, &st) == 0 && !S_ISDIR(st.st_mode))))
         front_complain("-o takes a folder to write to, but '%s' is none", o->output);
-    else if (o->output != NULL && front_would_lose(o->output, "index.html", SURVEY_BODY))
+    else if (o->output != NULL && own_files_lacks_mark(o->output, "index.html", SURVEY_BODY))
         front_complain("%s/index.html is no page of check, and would be lost; choose another folder", o->output);
     else if (o->fix != NULL && o->vary != NULL)
         front_complain("--vary looks for no fix; leave out --fix or --vary");
@@ -262,7 +263,7 @@ static int check_command_line(const struct options *o)
     else if (o->fix != NULL && lstat(o->fix, &st) == 0)
         front_complain("%s exists already; choose another name, or remove it first", o->fix);
     else
-        return STATUS_GOOD;
+        return own_files_check_page(o->output, TRACEFILE_NAME);
     return STATUS_WRONG;
 }
 

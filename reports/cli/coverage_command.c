@@ -5,10 +5,12 @@
  * A case that is not as expected counts as any other: what it came to, it came to. A file that is wrong ends it, before
  * anything is written: half a set would be told as a whole one. But a table of all files gives it a row that says so.
  */
+#include "fuzz/check/base/replay.h"
 #include "reports/cli/grade_command.h"
 #include "reports/counts/coverage.h"
 #include "reports/counts/covered_lines.h"
 #include "reports/coverage/design_report.h"
+#include "reports/options/own_files.h"
 #include "reports/page/page.h"
 #include "reports/search/looking.h"
 #include "reports/text/folder.h"
@@ -213,6 +215,20 @@ static int write_report(const struct covered *c, const struct design_report *r)
     return status;
 }
 
+/* The file's own faults can hide an error that the run without faults has. */
+static int complain_of_error(const struct checked *k)
+{
+    for (const struct design *d = k->design; d < k->design + k->n; d++) {
+        if (!design_has_error(d))
+            continue;
+        struct cell_run x = design_replay(d, &d->cell[ROW_NONE]);
+        const int status = x.r == NULL ? front_no_memory() : front_complain_error(k->l, x.r);
+        cell_run_free(&x);
+        return status;
+    }
+    return STATUS_GOOD;
+}
+
 /* A lesson gets no fix, because finding it is the exercise. */
 static int report_designs(const struct covered *c, struct checked *k)
 {
@@ -221,10 +237,13 @@ static int report_designs(const struct covered *c, struct checked *k)
     k->progress = show_progress;
     interrupt_listen();
     checked_work_out(k, c->folder != NULL && lesson_case(k->l->scenario) < 0);
+    int status = complain_of_error(k);
+    if (status != STATUS_GOOD)
+        return status;
     struct design_report *r = design_report_new(k);
     if (r == NULL)
         return front_no_memory();
-    int status = c->folder != NULL ? write_report(c, r) : STATUS_GOOD;
+    status = c->folder != NULL ? write_report(c, r) : STATUS_GOOD;
     struct text t = front_report(1);
     if (k->o->format == FORMAT_JSON) {
         protocol_json(&t, c);
@@ -306,6 +325,15 @@ static int survey_designs(struct survey *s)
     return survey_work_out(s) == STATUS_BROKEN ? STATUS_BROKEN : STATUS_GOOD;
 }
 
+/* The names that do not depend on the scenarios are known before the search. */
+static int check_folder(const struct options *o)
+{
+    int status = wants_search(o) ? own_files_check_page(o->output, TRACEFILE_NAME) : STATUS_GOOD;
+    for (size_t i = 0; i < KINDS && status == STATUS_GOOD; i++)
+        status = own_files_check_page(o->output, coverage_kinds[i].name);
+    return status;
+}
+
 int command_coverage(const struct options *o)
 {
     struct covered c = {.folder = o->output, .pages = o->pages, .n_links = o->n_links};
@@ -323,7 +351,9 @@ int command_coverage(const struct options *o)
     quiet.format = FORMAT_TEXT;
     struct survey s = {.o = &quiet, .ends_only = true, .grade = grade_if_lesson};
     memcpy(c.link, o->link, sizeof c.link);
-    int status = o->code != NULL ? covered_lines_load(&c.code, o->code) : STATUS_GOOD;
+    int status = check_folder(o);
+    if (status == STATUS_GOOD && o->code != NULL)
+        status = covered_lines_load(&c.code, o->code);
     if (status == STATUS_GOOD)
         status = choose_designs(&s, o);
     if (status == STATUS_GOOD && s.n > 1 && o->designs == NULL && o->format != FORMAT_JSON) {

@@ -350,6 +350,17 @@ static int check_find(const struct loaded *l, uint32_t i, const struct options *
     return status;
 }
 
+/* A case that stops at an error would give a table that says nothing. */
+static int check_own_run(const struct loaded *l, uint32_t i)
+{
+    int status = STATUS_GOOD;
+    struct run *r = front_replay(l, (struct replay){.of = CASE_AT(l->scenario, i), .reads.what = FOR_FINDINGS},
+                                 &status);
+    status = front_worse(status, front_complain_error(l, r));
+    run_free(r);
+    return status;
+}
+
 static int table_case(struct tabled *k, struct gates_queue *q, uint32_t i)
 {
     k->case_name = scenario_case_name(k->scenario, i);
@@ -385,7 +396,7 @@ static int table_cases(const struct loaded *l, const bool *which, const struct o
     for (uint32_t i = 0; q != NULL && i < TARGETS_MAX && !looking_stopped(); i++) {
         if (!which[i])
             continue;
-        int status = check_find(l, i, o);
+        const int status = front_worse(check_find(l, i, o), check_own_run(l, i));
         worst = front_worse(worst, status == STATUS_GOOD ? table_case(k, q, i) : status);
         if (status != STATUS_GOOD || ferror(stdout)) /* it would be the same for every case */
             break;

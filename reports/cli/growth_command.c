@@ -4,11 +4,14 @@
  * one came. With -o it is a page, which has the gates table and its survival curves too.
  */
 #include "reports/counts/search_report.h"
+#include "reports/options/own_files.h"
 #include "reports/search/looking.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define PAGE_NAME "search.html"
 
 #define TARGETS_MAX 1024
 
@@ -131,7 +134,7 @@ static int put_page(struct grown *k)
 {
     struct text t = {0};
     search_page(&t, &k->sections, k->o->pages);
-    int status = front_write(k->o->output, "search.html", &t);
+    int status = front_write(k->o->output, PAGE_NAME, &t);
     text_free(&t);
     return status;
 }
@@ -140,11 +143,11 @@ int command_growth(const struct options *o)
 {
     struct grown k = {.o = o};
     struct files files = {0};
-    int status = STATUS_GOOD;
     if (o->output != NULL && o->output[0] == '\0') {
         front_complain("--output takes the name of a folder");
         return STATUS_WRONG;
     }
+    int status = own_files_check_page(o->output, PAGE_NAME);
     for (uint32_t i = 0; i < o->n_operands && status == STATUS_GOOD; i++) {
         enum file_problem problem = files_add(&files, o->operand[i]);
         if (problem != FILE_OK)

@@ -78,6 +78,7 @@ static int play_case(struct covered *c, const struct loaded *l, uint32_t i)
     struct run *r = front_replay(l, how, &status);
     if (r != NULL && !covered_add_run(c, r))
         status = front_no_memory();
+    status = front_worse(status, front_complain_error(l, r));
     run_free(r);
     return status;
 }

@@ -7,6 +7,7 @@
 #include "fuzz/search/policy.h"
 #include "reports/export/export.h"
 #include "reports/options/json_errors.h"
+#include "reports/options/own_files.h"
 #include "reports/options/progress.h"
 #include "reports/text/folder.h"
 #include "reports/text/template.h"
@@ -448,6 +449,22 @@ int front_status_of(const struct run *r)
     return wrong ? STATUS_WRONG : STATUS_FAILED;
 }
 
+int front_complain_error(const struct loaded *l, const struct run *r)
+{
+    if (r == NULL || !run_has_error(r))
+        return STATUS_GOOD;
+    struct text t = front_report(2), message = {0};
+    outcome_error(&message, NULL, r);
+    json_errors_keep(l->file.path, r->fail_line, 0, text_c(&message));
+    text_free(&message);
+    outcome_error(&t, &l->file, r);
+    SAY(&t, "[ (case {:shown})]\n", scenario_cases(l->scenario) > 1 ? r->c->name : NULL);
+    outcome_error_line(&t, &l->file, r, 4);
+    const int status = front_worse(STATUS_WRONG, front_put_complaint(&t));
+    text_free(&t);
+    return status;
+}
+
 const char *front_split_case(char *path)
 {
     char *colon = strrchr(path, ':');
@@ -457,59 +474,11 @@ const char *front_split_case(char *path)
     return colon + 1;
 }
 
-/* It allocates nothing, so that a lack of memory cannot pass for a missing file. */
-bool front_would_lose(const char *folder, const char *name, const char *mark)
-{
-    char path[PLACE_BYTES], last[64] = {0};
-    struct stat st;
-    size_t n = strlen(mark);
-    ASSERT(n > 0 && n <= sizeof last);
-    (void)snprintf(path, sizeof path, "%s%s%s", folder, folder[0] == '\0' ? "" : "/", name);
-    if (stat(path, &st) != 0 || S_ISDIR(st.st_mode) || (S_ISREG(st.st_mode) && st.st_size == 0))
-        return false;
-    FILE *f = S_ISREG(st.st_mode) ? fopen(path, "rb") : NULL;
-    if (f == NULL)
-        return true;
-    for (int c; memcmp(last, mark, n) != 0 && (c = getc(f)) != EOF;) {
-        memmove(last, last + 1, n - 1);
-        last[n - 1] = (char)c;
-    }
-    (void)fclose(f);
-    return memcmp(last, mark, n) != 0;
-}
-
-/* What every version has put into its files, by the end of their names. */
-static const char *mark_of(const char *name)
-{
-    static const struct {
-        const char *end, *mark;
-    } marks[] = {{".html", PAGE_MARK},
-                 {".svg", "class=\"timeline\""},
-                 {"viewer.css", "Fencepost's viewer"},
-                 {"viewer.js", "Fencepost's viewer"},
-                 {".info", "TN:"},
-                 {".txt", "Without faults, "},
-                 {".spec", "# What the safeguards can say"},
-                 {".vim", "`fencepost editors`"},
-                 {"situations.json", "\"reachable\":"},
-                 {"package.json", "\"name\": \"fencepost\""},
-                 {"tmLanguage.json", "\"source.fence\""},
-                 {"language-configuration.json", "|-(?!>))*"}};
-    size_t n = strlen(name), i = 0;
-    while (n < strlen(marks[i].end) || strcmp(name + n - strlen(marks[i].end), marks[i].end) != 0) {
-        i++;
-        ASSERT(i < sizeof marks / sizeof *marks);
-    }
-    return marks[i].mark;
-}
-
 int front_write(const char *folder, const char *name, struct text *t)
 {
-    if (front_would_lose(folder, name, mark_of(name))) {
-        front_complain("%s/%s is not from Fencepost, and would be lost; move it, or choose another folder", folder,
-                       name);
-        return STATUS_WRONG;
-    }
+    const int status = own_files_check_page(folder, name);
+    if (status != STATUS_GOOD)
+        return status;
     int error = folder_write(folder, name, t);
     if (error == 0)
         return STATUS_GOOD;

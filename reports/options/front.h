@@ -151,10 +151,7 @@ int front_put_answer(struct text *t, int fd);
 size_t front_columns(int fd); /* COLUMNS, or else the width of the terminal; 0: it is a pipe */
 /* Never over another file, and whole or not at all. */
 int front_write_new(const char *path, const char *text, size_t n);
-/* Whether the folder has such a file without this mark in it, which Fencepost would have put there. */
-bool front_would_lose(const char *folder, const char *name, const char *mark);
-#define PAGE_MARK " - Fencepost</title>"
-/* Writes a file into a folder, whole or not at all. It replaces only what Fencepost wrote: see mark_of(). */
+/* Writes a file into a folder, whole or not at all. It replaces only what Fencepost wrote: see own_files.h. */
 int front_write(const char *folder, const char *name, struct text *t);
 
 /* --- a scenario in memory ----------------------------------------------------------------------- */
@@ -185,6 +182,8 @@ const struct compiled *front_compile(const struct loaded *l, uint32_t i, uint32_
                                      int *status);
 /* Replays a case of the file, given by CASE_AT(); complains itself. NULL: *status says why. */
 struct run *front_replay(const struct loaded *l, struct replay x, int *status);
+/* If the run stopped at an error of the scenario, this reports it as `run` does. Else it returns STATUS_GOOD. */
+int front_complain_error(const struct loaded *l, const struct run *r);
 /* Whether the command line changes what a case runs: then its expectations are not judged. */
 static inline bool front_changes(const struct options *o)
 {

@@ -233,8 +233,8 @@ int real_command_fuzz(struct real_file *f)
     int status = status_of(&z);
     if (f->pool.problem.trouble == TROUBLE_NONE)
         (f->o->format == FORMAT_JSON ? add_json : add_text)(f, &z);
-    if (finding_of(&z) != NULL && f->o->output != NULL && write_scenario(f, finding_of(&z)) != STATUS_GOOD)
-        status = STATUS_BROKEN;
+    if (finding_of(&z) != NULL && f->o->output != NULL)
+        status = front_worse(status, write_scenario(f, finding_of(&z)));
     real_fuzz_free(&z);
     return status;
 }

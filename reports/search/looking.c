@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "fuzz/saved/shard.h"
+#include "fuzz/search/untried.h"
 #include "reports/text/template.h"
 
 /* --- options ---------------------------------------------------------------------------------------------- */
@@ -221,6 +222,21 @@ void looking_die(void)
 
 /* --- one case to search --------------------------------------------------------------------------------------- */
 
+static int complain_of_no_fault(const struct target *t)
+{
+    const struct compiled *c = target_as_written(t);
+    if (c == NULL)
+        return front_no_memory();
+    if (is_too_large_to_partition(c))
+        front_complain("%s: case %s: " TOO_MANY_MACHINES ", and not %" PRIu32 ". Use fewer, or allow other faults",
+                       t->l->file.path, t->name, c->sim.n_machines);
+    else
+        front_complain("%s: case %s: its `may` lines allow no fault that has any effect. Add one, or remove them all",
+                       t->l->file.path, t->name);
+    compiled_free(c);
+    return STATUS_WRONG;
+}
+
 static int complain_space(const struct target *t, enum space_problem problem, const struct diags *diags)
 {
     const char *path = t->l->file.path;
@@ -228,10 +244,7 @@ static int complain_space(const struct target *t, enum space_problem problem, co
     case SPACE_OK: return STATUS_GOOD;
     case SPACE_NO_MEMORY: return front_no_memory();
     case SPACE_PROBLEM: return front_complain_diags(t->l, path, diags);
-    case SPACE_NOTHING:
-        front_complain("%s: case %s: its `may` lines allow no fault that has any effect. Add one, or remove them all",
-                       path, t->name);
-        break;
+    case SPACE_NOTHING: return complain_of_no_fault(t);
     case SPACE_TOO_MUCH:
         front_complain("%s: case %s: more than %d faults are possible. List those that matter in `may` lines", path,
                        t->name, FROZEN_MAX);

@@ -89,7 +89,7 @@ void looking_tell_unrepeatable(const struct loaded *l, uint32_t case_index, cons
 int looking_exit_status(int status);
 /* A file that looking_tell_all() writes, unless another result has been written by then. */
 void write_result_file_last(const char *text, size_t length);
-/* Complains of an --output that cannot be written, or is a user's scenario, before anything is searched. */
+/* Complains of an --output that cannot be written, or is a user's file, before anything is searched. */
 int looking_check_output(const struct options *o);
 /* To standard output, or whole or not at all to the file of -o; if that fails, to standard output, unless JSON has it
  * already. */

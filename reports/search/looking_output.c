@@ -14,9 +14,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "reports/options/own_files.h"
 #include "reports/text/folder.h"
 #include "reports/text/template.h"
-#include "scenarios/src/files/encoding.h"
 
 /* The folder of a file's name; "." where it names none. False: it is too long. */
 static bool folder_of(const char *path, char *out, size_t size)
@@ -40,18 +40,6 @@ bool in_same_folder(const char *a, const char *b)
 {
     char x[PATH_MAX], y[PATH_MAX];
     return folder_of(a, x, sizeof x) && folder_of(b, y, sizeof y) && is_same_file(x, y);
-}
-
-static bool output_is_operand(const struct options *o)
-{
-    char path[PATH_MAX];
-    for (uint32_t i = 0; i < o->n_operands; i++) {
-        (void)snprintf(path, sizeof path, "%s", o->operand[i]);
-        (void)front_split_case(path);
-        if (is_same_file(path, o->output))
-            return true;
-    }
-    return false;
 }
 
 /* The descriptor that a path such as /dev/stdout stands for. -1: it is an ordinary path. */
@@ -81,36 +69,9 @@ static bool is_read_only(const char *path)
            ((st.st_mode & 0222) == 0 || access(path, W_OK) != 0);
 }
 
-/* A finding has one case and no expectations. So the only scenario that it may replace is another finding. */
-static int check_replaced_file(const struct options *o)
+static int check_replaced_file(const char *path)
 {
-    struct stat st;
-    if (descriptor_of(o->output) >= 0 || stat(o->output, &st) != 0 || !S_ISREG(st.st_mode) || st.st_size == 0)
-        return STATUS_GOOD;
-    char *text = NULL;
-    size_t n = 0;
-    int error = 0;
-    const enum file_problem problem = file_read_text(o->output, &text, &n, &error);
-    if (problem != FILE_OK && problem != FILE_TOO_LARGE)
-        return front_complain_file(o->output, problem, error);
-    enum authorship author = NO_SCENARIO;
-    if (problem == FILE_OK) {
-        author = text_authorship(text, n);
-        free(text);
-    }
-    if (author == AUTHOR_UNKNOWN)
-        return front_no_memory();
-    if (author != WRITTEN_BY_SEARCH && output_is_operand(o)) {
-        front_complain("%s is the scenario itself, and would be lost; choose another name for -o", o->output);
-        return STATUS_WRONG;
-    }
-    if (author == WRITTEN_BY_USER) {
-        front_complain("%s has a scenario or protocol of yours, which would be lost; choose another name for -o, or "
-                       "remove that file",
-                       o->output);
-        return STATUS_WRONG;
-    }
-    return STATUS_GOOD;
+    return descriptor_of(path) >= 0 ? STATUS_GOOD : own_files_check_result(path);
 }
 
 int looking_check_output(const struct options *o)
@@ -135,7 +96,7 @@ int looking_check_output(const struct options *o)
         front_complain("%s is read-only, and would be lost; choose another name for -o", o->output);
         return STATUS_WRONG;
     }
-    return check_replaced_file(o);
+    return check_replaced_file(o->output);
 }
 
 /* Opening its path again would begin at the start of the file, and overwrite what is there. 0, or errno. */
@@ -236,16 +197,17 @@ int write_result_file(const struct options *o, const char *text, size_t length)
 {
     bool json = o->format == FORMAT_JSON;
     struct text t = {0};
-    int status = STATUS_GOOD;
     text_bytes(&t, text, length);
     text_free(&last_file);
-    int error = o->output == NULL || t.failed ? 0 : write_output(o->output, &t);
+    /* A search can take hours, and the user may have saved a file since it began. */
+    int status = o->output == NULL ? STATUS_GOOD : check_replaced_file(o->output);
+    const int error = o->output == NULL || t.failed || status != STATUS_GOOD ? 0 : write_output(o->output, &t);
     if (error != 0) {
         front_complain("%s: %s%s", o->output, strerror(error),
                        json ? "" : ". The result goes to standard output instead");
         status = STATUS_BROKEN;
     }
-    if (o->output == NULL || (error != 0 && !json)) /* JSON has it already */
+    if (o->output == NULL || (status != STATUS_GOOD && !json)) /* JSON has it already */
         status = front_worse(status, front_put(&t));
     text_free(&t);
     return status;

@@ -20,14 +20,10 @@ static struct {
 
 static void write_scenario(const struct finding *f)
 {
-    struct text t = {0};
     size_t length;
     char *text = scenario_print_found(searched.l->scenario, searched.case_index, f, &length);
-    if (text != NULL)
-        text_bytes(&t, text, length);
-    if (text != NULL && write_output(searched.o->output, &t) == 0)
+    if (text != NULL && write_result_file(searched.o, text, length) == STATUS_GOOD)
         front_complain("this run is saved as %s", searched.o->output);
-    text_free(&t);
     free(text);
 }
 

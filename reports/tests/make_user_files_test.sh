@@ -209,6 +209,7 @@ complains 'Nothing is removed'
 fill course found/pauses.txt found.fence out/index.html other/findings/a.b.fence
 "$fencepost" new c-lock-service -o again >out
 fill again found/crashes.err found.input
+for folder in course again; do ln -s "$fencepost" $folder/my-sim; done
 for goal in 'course grade STAGES=pauses' 'course fuzz' 'course libfuzzer' 'course coverage OUT=out' 'course coverage OUT=other' \
     'again grade STAGES=crashes' 'again libfuzzer'; do
     name="make -C $goal"

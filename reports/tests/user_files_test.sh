@@ -70,11 +70,35 @@ keeps search.html growth -n 10 deposit.fence
 keeps vscode/package.json editors
 keeps vim/ftplugin/fence.vim editors
 
+# keeps_early FILE TEXT COMMAND...: the user's file looks like ours. The command says so before it searches or writes.
+keeps_early() {
+    file=$1
+    rm -rf kept && mkdir kept && printf '%b\n' "$2" | tee before >"kept/$file"
+    shift 2
+    check "$1 keeps a $file that looks like its own" 2 "$@" -o kept
+    complains 'would be lost'
+    prints_nothing
+    same before "kept/$file"
+    if [ "$(ls kept)" = "$file" ]; then good; else bad "it has written other files"; fi
+}
+keeps_early index.html '<title>My talk - Fencepost</title>' report deposit.fence
+keeps_early search.html '<title>My talk - Fencepost</title>' growth -n 10 deposit.fence
+for command in check coverage; do
+    keeps_early lines.info 'TN:mine\nSF:node.c\nDA:1,1\nend_of_record' $command deposit.fence
+done
+keeps_early protocol.html 'mine' coverage deposit.fence writers.fence
+rm -rf kept && mkdir kept && echo '<svg class="timeline"></svg>' >kept/deposit.svg
+check "report keeps a picture that looks like its own" 2 report deposit.fence -o kept
+rm kept/* && ln -s nowhere kept/index.html
+check "and a link" 2 report deposit.fence -o kept
+cp deposit.fence deposit.txt
+for time in first second; do check "a scenario with another ending, the $time time" 1 check deposit.txt -o of-text; done
+
 cp deposit.fence before.fence
 ln -s deposit.fence link.fence
 for command in fuzz exhaust shrink; do
     check "$command does not replace its input" 2 $command deposit.fence -o link.fence
-    complains 'is the scenario itself'
+    complains 'would be lost'
     same deposit.fence before.fence
 done
 check 'a finding' 1 fuzz deposit.fence -o found.fence

@@ -16,6 +16,7 @@
 #include "fuzz/check/prove/reached.h"
 #include "fuzz/check/prove/table.h"
 #include "fuzz/search/goal.h"
+#include "fuzz/search/untried.h"
 #include "model/program/summary.h"
 
 /* A further divisor of the work of search_for_effects_and_jobs(), for a design that polls often. Its search could not
@@ -94,7 +95,8 @@ static bool is_conclusive(const struct design *searched, const struct answer *a)
     for (uint32_t row = 0; row <= ROW_SEVERAL; row++)
         if (searched->cell[row].kind == CELL_UNDECIDED || searched->cell[row].kind == CELL_HARM)
             return false;
-    return gap_of_mishaps(a->reached.mishaps) == GAP_NONE && design_gap(searched) != GAP_AFTER_UNTIL;
+    return gap_of_mishaps(a->reached.mishaps) == GAP_NONE && design_gap(searched) != GAP_AFTER_UNTIL &&
+           searched->c != NULL && !is_too_large_to_partition(searched->c);
 }
 
 /* The only function that makes a requirement hold. It decides the open requirements of the rules `wanted`, if the table
@@ -307,6 +309,8 @@ static void decide(struct design *d, struct answer *a, bool is_shown)
     const enum gap by_mishap = gap_of_mishaps(a->reached.mishaps);
     if (by_mishap != GAP_NONE)
         d->cell[ROW_NONE].design.gap = by_mishap;
+    else if (is_too_large_to_partition(d->c))
+        d->cell[ROW_NONE].design.gap = GAP_NO_PARTITIONS;
     settle(d, d, a, UINT64_MAX);
     if (design_worst(d) != CELL_HARM)
         describe_harmless_design(d, a);

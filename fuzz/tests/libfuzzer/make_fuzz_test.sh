@@ -28,6 +28,12 @@ fuzzes "REDISCOVER without a scenario" 2 SCENARIO= REDISCOVER=all
 fuzzes "a wrong REDISCOVER is refused" 2 MAKE=true BUILD="$work/given" REDISCOVER=yes
 complains "takes 'kinds' or 'all', not 'yes'"
 says_not libFuzzer
+mkdir given/fuzz/schedule-election
+echo 'my notes' >given/fuzz/schedule-election/finding.fence
+fuzzes "so is a user's file in the place of the finding" 2 MAKE=true BUILD="$work/given"
+complains 'finding.fence would be lost'
+holds given/fuzz/schedule-election/finding.fence 'my notes'
+rm given/fuzz/schedule-election/finding.fence
 
 # Apple's clang knows C23 and compiles for libFuzzer, but lacks its library.
 mkdir apple

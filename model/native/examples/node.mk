@@ -40,7 +40,6 @@ SETTINGS = FENCEPOST_SCENARIO=$(SCENARIO_FILES) FENCEPOST_CASE=$(ONE_CASE) FENCE
 # $(call may_replace,FILE,TEST): stops if the file exists, unless the test shows that these rules wrote it.
 may_replace = [ ! -L $(1) ] && { [ ! -e $(1) ] || $(2); } || \
     { echo $(1) 'would be lost, and may be yours. Move it.' >&2; exit 2; }
-MAY_WRITE_FINDING = $(call may_replace,found.fence,grep -q ' minimal: ' found.fence)
 
 IGNORED_BY_fuzz = RUNS OUT
 IGNORED_BY_libfuzzer = OUT
@@ -53,13 +52,13 @@ my-sim:
 	$(CC) $(CFLAGS) $(SOURCES) -o $@
 
 fuzz: my-sim
-	@$(MAY_WRITE_FINDING)
 	./my-sim fuzz $(CHOSEN) $(FIND:%=--find %) -o found.fence
 
 # Apple's cc is a clang without libFuzzer.
 FUZZ_CC = $(if $(and $(IS_CLANG),$(filter-out Apple,$(firstword $(shell $(CC) --version)))),$(CC),clang)
 libfuzzer: my-sim
-	@$(MAY_WRITE_FINDING); $(call may_replace,my-fuzzer,grep -q FENCEPOST_ my-fuzzer)
+	@! ./my-sim shrink -o found.fence /dev/null 2>&1 | grep 'would be lost' >&2
+	@$(call may_replace,my-fuzzer,grep -q FENCEPOST_ my-fuzzer)
 	@$(call may_replace,found.input,cksum found.input | cmp -s - .found.sum)
 	$(FUZZ_CC) $(CFLAGS) -fsanitize=fuzzer $(SOURCES) -o my-fuzzer
 	@rm -f found.input && mkdir -p corpus && $(SETTINGS) FENCEPOST_SEEDS=corpus ./my-fuzzer

@@ -10,9 +10,6 @@ is_undecided() {
     if grep -Eq 'reach all|Nothing is left' out page/index.html; then bad 'calls the tests complete'; else good; fi
 }
 
-printf '%s\n' 'fencepost 2' 'store db' 'node a' 'a:' '  read db/n as n' '  write db/n n + 1' >error.fence
-check "a design with an error" 0 coverage error.fence -j 1 -o page
-is_undecided 'the design has an error'
 check "a search that runs out of time" 0 coverage "$tree/scenarios/start/redis-lock.fence" -j 1 -t 1ms -o page
 is_undecided '--time ran out'
 conclude

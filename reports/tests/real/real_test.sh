@@ -94,6 +94,9 @@ check 'its scenario replays' 1 run --real found.fence
 check 'the number of cores changes no fuzzing, and -o replaces a finding' 1 fuzz --real -j 1 -o found.fence lead.fence
 same first out
 check 'but not the scenario' 2 fuzz --real -o lead.fence lead.fence
+{ echo 'Last night:' && cat found.fence; } >notes
+check 'nor notes that quote a finding' 2 fuzz --real -o notes lead.fence
+holds notes 'Last night:'
 check 'fuzz for a rule that the file lacks' 2 fuzz --real --find effect-once lead.fence
 check 'fuzz for an unknown rule' 2 fuzz --real --find effect-onc lead.fence
 echo 'may crash' >>lead.fence

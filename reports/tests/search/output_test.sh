@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# output_test.sh: the -o of a search replaces a finding, and never a scenario of the user.
+# output_test.sh: the -o of a search replaces a finding or a shard, and never a file of the user.
 . sim/tests/outside.sh
 
 design() { # FIRST-LINES...
@@ -44,9 +44,36 @@ check "a finding replaces a finding" 1 fuzz other.fence -j 1 -o found.fence
 check "it is shrunk onto itself" 0 shrink found.fence -o found.fence
 fed found.fence "also from standard input" 0 shrink - -o found.fence
 check "and searched again" 1 fuzz found.fence --case today -j 1 -o found.fence
-echo 'the output of last night' >log
-check "a file that is no scenario is replaced" 1 fuzz other.fence -j 1 -o log
-holds log 'no-stale-write is broken'
+echo 'int my_work;' >mine.fence
+for command in fuzz exhaust shrink; do refuses "$command keeps a file that is no scenario" $command other.fence; done
+refuses "so does a shard" fuzz other.fence -n 8 --shard 1/1
+refuses "and a merge" fuzz --merge one.shard
+refuses "and it says so before a search without an end" fuzz other.fence --with store-token -t 1h
+printf '\0\0\0\0\0\0\0\0' >mine.fence
+refuses "bytes that could be a fuzzer input are kept" shrink found.fence --as-is --to-input
+{ echo 'What I saw last night:' && cat found.fence; } >mine.fence
+refuses "so are notes that quote a finding" fuzz other.fence
+{ cat one.shard && echo 'Ask Kim about this one.'; } >mine.fence
+refuses "and notes below a shard" fuzz other.fence -n 8 --shard 1/1
+awk 'BEGIN { for (i = 0; i < 200000; i++) printf "%100d\n", i }' >mine.fence
+refuses "and a file that is too large for a scenario" fuzz other.fence
+ln -s nowhere dangling
+check "and a link that leads nowhere" 2 fuzz other.fence -o dangling
+if [ -L dangling ]; then good; else bad "the link was replaced"; fi
+: >empty
+check "an empty file is replaced" 1 fuzz other.fence -j 1 -o empty
+holds empty 'no-stale-write is broken'
+
+# The command checks -o, and then waits for its scenario.
+name="a file that the user saves during the search is kept"
+mkfifo pipe
+"$fencepost" fuzz - -j 1 -o late <pipe >out 2>err &
+{ awk 'BEGIN { for (i = 0; i < 3000; i++) printf "# %70d\n", i }' && echo mine >late && cat other.fence; } >pipe
+wait $!
+got=$?
+if [ $got -eq 2 ]; then good; else bad "status $got, not 2"; fi
+holds late mine
+says 'no-stale-write is broken'
 
 # It has too many possible faults for a search, so `shrink --as-is` only writes out its list of faults.
 design 'case today violates no-stale-write' 'node w1..w100' 'w1..w100: wait 3s' \

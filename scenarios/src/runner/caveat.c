@@ -42,6 +42,8 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
     [CAVEAT_THROUGH_C] = {"through-c", "{what} for values that pass through C", .doubt = DOUBTS},
     [CAVEAT_MISREAD] = {"misread", "what {what} was meant to say (see its warning)", .doubt = DOUBT_MISREAD},
     [CAVEAT_UNTRIED_MAY] = {"untried-fault", "some of the faults of {what} (no search has them)", .doubt = DOUBTS},
+    [CAVEAT_NO_PARTITIONS] = {"no-partitions", "partitions, as " TOO_MANY_MACHINES ", and not {what}", DOUBTS,
+                              TOO_MANY_MACHINES ", and not {what}"},
     [CAVEAT_LOG_IN_FLIGHT] =
         {"log-in-flight",
          "a crash of {what} that loses changes on their way to a standby (here, only unsent changes are lost)",

@@ -20,8 +20,9 @@ enum caveat_kind {
     CAVEAT_EXCUSED_END,
     CAVEAT_IGNORED_RULE,
     CAVEAT_IGNORED_PLACE,
-    CAVEAT_MISREAD,     /* a warning shows that the line does not mean what it says */
-    CAVEAT_UNTRIED_MAY, /* the search lacks some fault that the line allows */
+    CAVEAT_MISREAD,       /* a warning shows that the line does not mean what it says */
+    CAVEAT_UNTRIED_MAY,   /* the search lacks some fault that the line allows */
+    CAVEAT_NO_PARTITIONS, /* the case allows them, but has too many machines. Its name is their number */
     CAVEAT_LOG_IN_FLIGHT,
     CAVEAT_ANY_MEMBER, /* an `at end` line about the event of a group, which a reader may take to mean all members */
     CAVEAT_LOSS_LIMIT,
@@ -71,6 +72,7 @@ typedef uint64_t caveat_set; /* of kinds. Files store their names, and never a s
 #define ALL_CAVEATS (~(caveat_set)0)
 static_assert(CAVEAT_KINDS <= 8 * sizeof(caveat_set), "a set has a bit for each kind");
 
+#define TOO_MANY_MACHINES "a search can partition at most 64 machines"
 #define TOO_MANY_ORDERS "the workers have too many orders to compare with"
 #define NO_REFERENCE_RUN "the workers break a rule even without faults, if they run one after another"
 
