@@ -48,7 +48,7 @@ like tied-watchers '' 'net a - t delay 5ms' 'net b - t delay 5ms'
 is_found 'watchers whose own net lines have equal delays'
 like tied-watchers '' 'net a - t delay 1ms' 'net b - t delay 1001us'
 check 'unequal delays fix the order, however small the difference' 0 check design.fence -j 1
-says 'SAFE, if the workers start when the file says. Apart from that, no single fault'
+says 'UNDECIDED, one question: do the workers always start when the file says? Apart from that, no single fault'
 check 'also for fuzz' 0 fuzz design.fence -j 1 -n 5000
 
 like tied-timestamps '/expect/s/"b"/"nobody"/'
@@ -159,7 +159,7 @@ is_found 'a broadcast to a group'
 like broadcast 's/  send others "commit"/  send backup "commit"\
   send member "commit"/'
 check 'two send steps keep their order' 0 check design.fence -j 1
-says 'SAFE, if the workers start when the file says. Apart from that, no single fault'
+says 'UNDECIDED, one question: do the workers always start when the file says? Apart from that, no single fault'
 check 'also for fuzz' 0 fuzz design.fence -j 1 -n 5000
 
 like broadcast-in-a-loop 's/  for peer in others: send .*/  for peer in others:\

@@ -318,8 +318,7 @@ static struct question_words question_of_starts(const struct design *d)
             .ending = PHRASE("with other start times, a rule breaks without any fault. `{fencepost} fuzz` shows how"),
             .no = with_line("If they need not, add such a start, in this form:", PHRASE("start NODE at TIME"))};
     return (struct question_words){.asks = PHRASE("do the workers always start when the file says?"),
-                                   .ending = PHRASE("with `{:shown}`, the run violates {:shown}[? without any fault]",
-                                                    (const char *)reached->assumed_start.line,
+                                   .ending = PHRASE("this run violates {:shown}[? without any fault]",
                                                     judged_rule_name(d->c, lowest_bit(reached->assumed_start.broken)),
                                                     !reached->assumed_start.has_fault),
                                    .no = words_only("If that can happen, make one worker wait for the other.")};

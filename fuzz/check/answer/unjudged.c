@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * unjudged.c - the writes and side effects that nothing judges, so that a design is only "SAFE, if".
+ * unjudged.c - the writes and side effects that nothing judges, so that `check` asks about them.
  *
  * A requirement can mention a place and still hold whatever happens to it, as "at most once" does for a mail that is
  * never sent. So this is mutation testing: the steps that change the place are taken out of the programs, and a

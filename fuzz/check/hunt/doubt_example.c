@@ -4,6 +4,8 @@
  */
 #include "fuzz/check/hunt/doubt_example.h"
 
+#include <string.h>
+
 #include "fuzz/check/hunt/example.h"
 #include "fuzz/check/hunt/example_end.h"
 
@@ -53,10 +55,39 @@ static bool find_example(const struct design *d, enum doubt doubt, const struct 
     return kept->n_lines > 0 || example_raises_doubt(d, out, doubt);
 }
 
+/* Of all rows, the example with the fewest lines. In a tie, a crash is the easiest to follow. */
+static const struct side_example *plainest_of_rows(const struct design *d, uint32_t i)
+{
+    const struct side_example *best = &d->cell[ROW_WORKER_CRASHES].search.reached.doubtful_run[i];
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
+        const struct side_example *its = &d->cell[row].search.reached.doubtful_run[i];
+        if (its->n_lines > 0 && (best->n_lines == 0 || its->n_lines < best->n_lines))
+            best = its;
+    }
+    return best;
+}
+
+/* `lines` is a value of --only, which has "; " between its lines. */
+static struct check_cell cell_of_lines(const char *lines)
+{
+    struct check_cell cell = {0};
+    for (const char *at = lines; *at != '\0' && cell.n_lines < CELL_LINES; at += strspn(at, "; ")) {
+        const size_t n = strcspn(at, ";");
+        memcpy(cell.line[cell.n_lines++], at, n);
+        at += n;
+    }
+    return cell;
+}
+
 bool find_doubt_example(const struct design *d, enum doubt doubt, struct check_cell *out)
 {
+    const struct search_reach *reached = &d->answer->reached;
+    if (doubt == DOUBT_TOGETHER && !reached->needs_common_start) {
+        *out = cell_of_lines(reached->assumed_start.line);
+        return true;
+    }
     for (uint32_t i = 0; i < DOUBTS_OF_RUNS; i++)
         if (doubts_of_runs[i] == doubt)
-            return find_example(d, doubt, &d->answer->reached.doubtful_run[i], out);
+            return find_example(d, doubt, plainest_of_rows(d, i), out);
     return false;
 }

@@ -3,8 +3,8 @@
  * approximation.h - chooses the one approximation that a design with loops may get, and estimates what it has saved.
  *
  *     the design                                   its second search (second_search.h)       at best
- *     polls very often                             skips idle polls (polls.h)                SAFE, if
- *     has a leader that writes in every round      skips the later rounds (polls.h)          SAFE, if
+ *     polls very often                             skips idle polls (polls.h)                NO HARM FOUND
+ *     has a leader that writes in every round      skips the later rounds (polls.h)          NO HARM FOUND
  *     any other                                    is reduced (fuzz/exhaust/reduction.h)     NO HARM FOUND
  *
  * The choice goes by the text of the programs alone. It only says what to do if the exact search looks too long.

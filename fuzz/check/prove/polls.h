@@ -7,11 +7,11 @@
  *
  *  1. a finding counts only if a fault like it breaks a rule of the file as written. If none does, harm or half-done
  *     work leaves the row undecided. A finding that hurts no data is dropped, as the sweep has gone on past it;
- *  2. a row without a finding also gets samples as written, and its design is "SAFE, if" at best (DOUBT_POLLS).
+ *  2. a row without a finding also gets samples as written, and its design has no proof (DOUBT_POLLS).
  *
  * With *skipped rounds* (fuzz/exhaust/first_rounds.h), faults begin only in the first rounds of a leader's loop, and a
  * server is slow only for a few of the design's timers. Those are runs of the file, so a finding needs no replay. But
- * the design is "SAFE, if" at best (DOUBT_ROUNDS).
+ * the design has no proof (DOUBT_ROUNDS).
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_POLLS_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_POLLS_H

@@ -6,7 +6,7 @@
  * find that out by trying takes minutes. So the exact search waits early, while a copy of the design is searched with
  * one approximation (approximation.h chooses it):
  *
- *     polls and rounds   if it polls very often, or has a leader that writes in every round   SAFE, if
+ *     polls and rounds   if it polls very often, or has a leader that writes in every round   NO HARM FOUND
  *     reduced            any other design whose exact search looks long                       NO HARM FOUND
  *
  * The second search also shows how much work the exact search would need:

@@ -11,7 +11,7 @@
  * space's `start_bound`. What the sweep finds has one of three outcomes:
  *
  *     harm among rivals (fuzz/schedules/order.h)     the cell's finding
- *     harm that is due to the order of the workers    an assumption: "SAFE, if"
+ *     harm that is due to the order of the workers    a question
  *     harm by the phase of a periodic node            the assumption of fuzz/schedules/phases.h
  *
  * *Rivals* are workers that ask for one lock or queue, or run the same program. Harm is *due to the order* if it stays

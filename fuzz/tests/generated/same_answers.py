@@ -54,10 +54,19 @@ def answer_of_exhaust(command, reply):
     return Answer(command, {"any fault": Row("safe")} if reply["complete"] else {}, reply["complete"])
 
 
+def result_of(cell):
+    """A sample or an approximation must not miss what the full search finds either. A reduced search may."""
+    if cell["result"] != "no-harm-found":
+        return cell["result"]
+    if cell.get("reduced"):
+        return "undecided"
+    return "two-holders" if "rule" in cell else "safe"
+
+
 def answer_of_check(command, reply):
     design = reply["designs"][0]
-    results = [cell["result"] for cell in design["cells"]]
-    rows = {cell["row"]: Row(cell["result"], cell["faults"]) for cell in design["cells"] if cell["result"] in DECIDED}
+    results = [result_of(cell) for cell in design["cells"]]
+    rows = {cell["row"]: Row(result_of(cell), cell["faults"]) for cell in design["cells"] if result_of(cell) in DECIDED}
     if "harm" in results:  # this settles the verdict, so `check` need not finish the rows or try other start times
         return Answer(command, rows, is_finished=True, tried_all_timings=False)
     caveats = {caveat["kind"] for caveat in design["caveats"]}

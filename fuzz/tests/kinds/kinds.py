@@ -12,7 +12,7 @@ import sys
 from pathlib import Path
 from typing import Callable
 
-FAILS, HOLDS, HOLDS_IF, UNDECIDED, REFUSES = "fails", "holds", "holds, if", "undecided", "refuses"
+FAILS, HOLDS, ASKS, UNDECIDED, REFUSES = "fails", "holds", "asks", "undecided", "refuses"
 NO_HARM = "no harm found"
 BY_STATUS = {0: HOLDS, 1: FAILS, 2: REFUSES, 4: UNDECIDED}
 RULES = {"lead": "one-leader-per-term", "native": "one-leader-per-term", "invariant": "always"}
@@ -23,7 +23,7 @@ del EXCEPTIONS["served", "bug", "coverage"]
 EXCEPTIONS["served", "fixed", "coverage"] = UNDECIDED  # samples prove nothing
 for name in ("check", "coverage"):
     EXCEPTIONS["eight", "fixed", name] = UNDECIDED  # data is compared for at most five workers
-    EXCEPTIONS["loop", "fixed", name] = HOLDS_IF  # endless workers have no final data to compare
+    EXCEPTIONS["loop", "fixed", name] = ASKS  # endless workers have no final data to compare
 # BOUNDS allow no proof of this one, and only `check` makes a reduced search.
 EXCEPTIONS["random", "fixed", "check"] = NO_HARM
 EXCEPTIONS["random", "fixed", "coverage"] = UNDECIDED
@@ -167,7 +167,7 @@ class Design:
         self.expect(r.returncode != 1 or self.rule in r.stdout, "another rule", r)
         if r.returncode == 0 and r.stdout.startswith("NO HARM FOUND"):
             return NO_HARM
-        return HOLDS_IF if r.returncode == 0 and r.stdout.startswith("SAFE, if") else self.answer(r)
+        return ASKS if r.returncode == 4 and r.stdout.startswith("UNDECIDED, ") else self.answer(r)
 
     def coverage(self) -> str:
         """Neither its status nor its JSON has the verdict."""
@@ -180,8 +180,9 @@ class Design:
         self.expect(("in samples" in text) == (self.kind == "served"), "it hides that it samples", r)
         if re.search(r"tested outcomes? do(es)? harm|NOT SAFE", text):
             return FAILS
-        safe = re.search(r"^SAFE(, if)?", r.stdout, re.MULTILINE)
-        return UNDECIDED if safe is None else HOLDS_IF if safe[1] else HOLDS
+        if re.search(r"^UNDECIDED, ", r.stdout, re.MULTILINE):
+            return ASKS
+        return HOLDS if re.search(r"^SAFE", r.stdout, re.MULTILINE) else UNDECIDED
 
     def libfuzzer(self) -> str:
         r = self.last = self.shell(f"export FENCEPOST_SCENARIO={self.file} FENCEPOST_CASE={self.case} && "

@@ -2,7 +2,7 @@
 """All commands agree on the labelled designs: one schedule has one severity, and no search contradicts `check`."""
 import re
 
-from common import SEED, ask, conclude, expect, labelled_designs, seen
+from common import SEED, ask, conclude, expect, labelled_designs, seen, worst_found
 
 STEPS = ["--steps", "1000000"]
 
@@ -41,7 +41,7 @@ def is_beyond(cell, search):
 
 def searches_agree(name, text, design):
     harmful = [c for c in design["cells"] if c["result"] == "harm" and c["row"] not in ("own-faults", "several")]
-    is_safe = design["result"] in ("safe", "two-holders", "half-done")
+    is_safe = worst_found(design) in ("safe", "two-holders", "half-done")
     searches = ["exhaust", "--faults", "1", *STEPS], ["fuzz", "-n", "500", "-j", "1", "--seed", str(SEED)]
     for command, *options in searches:
         for find in ([], ["--find", "harm"]):

@@ -7,7 +7,7 @@ severity. Two that the seed chooses are added to the design itself, which keeps 
 import random
 import re
 
-from common import SEED, ask, conclude, expect, labelled_designs, seen
+from common import SEED, ask, conclude, expect, labelled_designs, seen, worst_found
 
 BYSTANDERS = {
     "a writer": "store zz-store\nnode zz\nzz: write zz-store/k 1\n",
@@ -45,11 +45,11 @@ def compare(name, text, design, parts):
             if None not in (before, after):
                 seen["harmful run" if before else "harmless run"] += 1
                 expect(before == after, f"{name}: {part} {'hides' if before else 'causes'} harm", cell["faults"])
-    for part in random.Random(f"{SEED} {name}").sample(parts, 2) if design["result"] != "undecided" else []:
+    for part in random.Random(f"{SEED} {name}").sample(parts, 2) if worst_found(design) != "undecided" else []:
         for larger in check(text + BYSTANDERS[part], "--case", design["case"]):
-            seen["undecided" if larger["result"] == "undecided" else "design"] += 1
+            seen["undecided" if worst_found(larger) == "undecided" else "design"] += 1
             is_same = has_harm_from_one_fault(larger) == has_harm_from_one_fault(design)
-            expect(larger["result"] == "undecided" or is_same,
+            expect(worst_found(larger) == "undecided" or is_same,
                    f"{name}: {part} turns {design['result']} into {larger['result']}")
 
 

@@ -33,6 +33,14 @@ def expect(holds, what, details=""):
     return holds
 
 
+def worst_found(design):
+    """The `result` of a design of `check`, apart from its questions and approximations."""
+    states = [cell["result"] for cell in design["cells"]] + [r["state"] for r in design.get("requirements", [])]
+    if design.get("reduced") or "why" in design or {"undecided", "not tested"} & set(states):
+        return "harm" if design["result"] == "harm" else "undecided"
+    return "safe" if design["result"] in ("undecided", "no-harm-found") else design["result"]
+
+
 def labelled_designs(*always):
     """These designs of reports/tests/check/verdicts/, and COUNT others in an order that the seed chooses."""
     texts = {f.stem: f.read_text() for f in sorted((TREE / "reports/tests/check/verdicts").glob("*.fence"))}

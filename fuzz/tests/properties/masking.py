@@ -124,12 +124,12 @@ for i in range(COUNT):
     kind, wait = kinds[i % len(kinds)], rng.choice([5, 20, 50])
     text = kind(rng, wait)
     answer, design = check(text)
-    if not expect(answer.startswith(("NOT SAFE", "HALF DONE")), f"{kind.__name__} is unsafe: {answer}", text):
+    if not expect(design.get("result") in ("harm", "half-done"), f"{kind.__name__} is unsafe: {answer}", text):
         continue
     for edit, edited in edits(rng, text, design, wait):
         answer = check(edited)[0]
         seen[edit] += 1
-        expect(answer.startswith(("NOT SAFE", "HALF DONE", "UNDECIDED", "SAFE, if")),
+        expect(answer.startswith(("NOT SAFE", "UNDECIDED")),
                f"{kind.__name__} with {edit}: {answer}", edited)
 
 loop = "store db\nnode w\nuntil 25s\nw:\n  repeat every 10s: write db/x 1\nat end: expect db/x = 1\nmay pause w\n"

@@ -14,7 +14,7 @@ as in released files. Such a file must get a warning.
 import random
 import re
 
-from common import COUNT, SEED, TREE, ask, conclude, execute, expect, seen
+from common import COUNT, SEED, TREE, ask, conclude, execute, expect, seen, worst_found
 from order_designs import KINDS, WITH_PROTOCOL
 
 NAME = r"(?<!\w)[A-Za-z][\w-]*"
@@ -42,7 +42,7 @@ LANGUAGE = words_of(" ".join(re.findall(r"^\| `(.*?)` \|", (TREE / "scenarios/ma
 def verdicts(text, work):
     """For each design: its verdict, the verdict of single faults alone, and whether it names an untried order."""
     answer = ask("check", text, "--work", work, "-j", "1")[0]
-    return [(d["result"] + (", if" if d["safe_if"] else ""),
+    return [(worst_found(d) + (", if" if d["safe_if"] else ""),
              any(c["result"] == "harm" and c["row"] not in ("several", "own-faults") for c in d["cells"]),
              any(c["kind"].startswith("order-") for c in d["caveats"])) for d in answer.get("designs", [])]
 

@@ -209,7 +209,7 @@ for line in 'a.my.role != "primray"' 'a.my.at < b.my.at' 'a.my.at > 1s'; do
     printf '%s\n' 'fencepost 2' 'node a b' 'a, b:' '  let my.role = "primary"' '  let my.at = boottime' '  work 1s' \
         'may pause a up to 1s' "always: expect $line" >a.fence
     check "a line that holds by a slip is not plainly safe: $line" 0 check a.fence
-    says 'SAFE, if line 8 is meant'
+    says 'UNDECIDED, one question: is line 8 meant'
 done
 
 with active 'sometimes: expect w1.my.active = 1 and w2.my.active = 1' 'sometimes: expect w1 restarts'

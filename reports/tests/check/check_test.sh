@@ -51,7 +51,7 @@ says_not 'avoids it'
 check "the file with the fix runs" 0 run fixed.fence
 holds fixed.fence '[fixed] if unchanged'
 check "its new case is safe" 0 check fixed.fence --case fixed
-begins "SAFE, if each start of a worker may change db again. Apart from that, no single fault that the \`may\` lines allow does harm, though there can be an overlap."
+begins "UNDECIDED, one question: may each start of a worker change db again? Apart from that, no single fault that the \`may\` lines allow does harm, though there can be an overlap."
 check "but not for --strict" 1 check fixed.fence --case fixed --strict
 begins 'NOT SAFE: one pause of a worker can lead to an overlap.'
 cp fixed.fence before.fence

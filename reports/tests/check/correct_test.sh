@@ -206,5 +206,5 @@ for file in "$tree"/scenarios/classic/*.fence; do
     fi
 done
 check "a verdict line names its assumption" 0 check "$tree/scenarios/seeds/j2-zombie-completion.fence" -j 1
-says 'fenced: SAFE, if lines 31 and 32 (not judged) need not hold under faults'
+says 'fenced: UNDECIDED, one question: must lines 31 and 32 (not judged) hold under faults?'
 conclude

@@ -19,4 +19,4 @@ answers() { # TITLE STATUS OPTION...
 }
 
 # follow WORD: adds the line of the answer's advice that begins with this word.
-follow() { sed -En "s/.*(the line|such as) \`($1[^\`]*)\`.*/\\2/p" out >>design.fence; }
+follow() { sed -En "s/^    ($1.*)/\\1/p; s/.*(the line|such as) \`($1[^\`]*)\`.*/\\2/p" out >>design.fence; }

@@ -11,7 +11,7 @@ cures() {
     rm -f fixed.fence
     check_long "$1" "$2" check -j 1 "$3" --fix fixed.fence
     says "$4"
-    check_long "$1, and is then safe" 0 check -j 1 --strict=half-done fixed.fence --case fixed
+    check_long "$1, and is then safe" 0 check -j 1 fixed.fence --case fixed
 }
 
 ends_with() {

@@ -14,7 +14,7 @@ for row in $rows; do
     design=$tree/reports/tests/check/excuses/$row.fence
     command=$(sed -n 's/^# command: //p' "$design")
     # shellcheck disable=SC2086 # a command with its options
-    set -- ${command:-check --strict=half-done} -j 1 --json
+    set -- ${command:-check} -j 1 --json
 
     check "a correct design passes by the excuse $row" 0 "$@" "$design"
     if grep -q "\"excuses\":\[[^]]*\"$row\"" out; then good; else bad "it does not need that excuse"; fi

@@ -25,7 +25,7 @@ answers "the advised line finds the lost message" 1
 says 'can break this requirement: "ship" happens at least once'
 like uncompared-message-lost '' 'always: expect effect "ship" at most once'
 answers "an upper bound says nothing of a side effect that never happens" 0
-says 'SAFE, if nothing relies on whether "ship" happens'
+says 'UNDECIDED, one question: does it matter whether "ship" happens'
 follow ignore
 answers "a waived side effect is still named" 0 --strict=safe
 says 'SAFE: no single fault breaks a rule. The file ignores `effect "ship"`. This is only about one fault at a time'
@@ -35,7 +35,7 @@ follow 'at end'
 answers "the advised line finds the order that is paid and refunded" 1
 like uncompared-refund '' 'at end: expect orders/1.state = "paid" or effect "refund" at least once' 'may drop'
 answers "a lower bound says nothing of a refund too many" 0
-says 'SAFE, if nothing relies on how often "refund" happens'
+says 'UNDECIDED, one question: does it matter how often "refund" happens'
 
 two_orders() {
     design 'case today with effect-key' 'node client restart after 1s' 'node shop restart after 1s' 'until 40s' 'client:' \
@@ -46,7 +46,7 @@ two_orders() {
 two_orders '      break'
 { sed '/may/d; /"ack"/d' design.fence && echo 'may duplicate'; } >repeated.fence
 check "at least once does not judge a second order" 0 check repeated.fence
-says 'SAFE, if nothing relies on whether "ship" happens every time'
+says 'UNDECIDED, one question: does it matter whether "ship" happens every time'
 says 'expect effect "ship" at least 2 times'
 two_orders "$(printf '%s\n' '      receive "ack" within 5s as a' '      on timeout: continue' '      if a.id = id: break')"
 echo 'at end: expect effect "ship" 2 times' >>design.fence

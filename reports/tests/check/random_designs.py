@@ -15,7 +15,7 @@ import cells
 
 FAULTS = 60
 RESULTS = ("right", "half-done", "wrong")  # by their rank
-RANK = {"safe": 0, "two-holders": 0, "half-done": 1, "undecided": 2, "harm": 2, "skipped": 2}
+RANK = {"safe": 0, "no-harm-found": 0, "two-holders": 0, "half-done": 1, "undecided": 2, "harm": 2, "skipped": 2}
 WORK = [
     ["read db/n as n", "work 1s", "write db/n n + 10"],
     ["read db/n as n", "work 1s", "write db/n n + 10 if unchanged"],

@@ -4,9 +4,6 @@ runs with a fault. `check` must notice that, or its answer for the design must h
 The line that the answer advises must judge the step, and the `ignore` line must waive it. Prints what is wrong.
 """
 import random
-import re
-import subprocess
-import sys
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -59,19 +56,18 @@ def answer(text: str) -> Any:
 
 
 def names(found: Any, step: Step) -> bool:
-    return any("nothing relies on" in condition and step.name in condition for condition in found["safe_if"])
+    return any("does it matter" in q["text"] and step.name in q["text"] for q in found["questions"])
 
 
 def notices(found: Any, step: Step) -> bool:
     """A one-off request whose `if` skips its last change has given up, as with `require`. The answer must say so."""
-    is_named = any("may be skipped" in condition and step.name in condition for condition in found["safe_if"])
+    is_named = any("be skipped" in q["text"] and step.name in q["text"] for q in found["questions"])
     return is_named or found["result"] in ("harm", "half-done")
 
 
 def try_advice(seed: int, text: str, step: Step) -> None:
-    Path("unjudged.fence").write_text(text)
-    said = subprocess.run([sys.argv[1], "check", "unjudged.fence"], capture_output=True, text=True, check=False).stdout
-    advised = [line for line in re.findall(r"`((?:at end|ignore)[^`]*)`", said) if step.name.split(".")[0] in line]
+    lines = [question[way]["line"] or "" for question in answer(text)["questions"] for way in ("forbid", "accept")]
+    advised = [line for line in lines if line.startswith(("at end", "ignore")) and step.name.split(".")[0] in line]
     if len(advised) < 2:
         print(f"seed {seed}: it advises only {advised} for {step.name}")
     for line in advised:
@@ -87,7 +83,7 @@ def try_design(seed: int, counts: dict[str, int]) -> None:
     requirements = [f"at end: expect {condition}" for condition in stated if condition]
     whole = answer(design(shape, steps, requirements))
     for step, condition in zip(steps, stated, strict=True):
-        if whole["result"] != "safe":
+        if any(cell["result"] in ("two-holders", "half-done", "undecided", "harm") for cell in whole["cells"]):
             return
         if names(whole, step):
             counts["named"] += 1

@@ -9,7 +9,7 @@
 
 like once-cron-no-lock '' 'may crash'
 answers "a side effect for each start stands in the first line" 0
-says 'SAFE, if "send report" may happen 2 times'
+says 'UNDECIDED, one question: may "send report" happen 2 times'
 follow always
 answers "the line that forbids it makes it harm" 1
 says 'violated    "send report" happens at most once'
@@ -44,7 +44,7 @@ design 'table here' '  row ann n 100' 'table there' '  row bob n 0' 'node a' 'a:
     '  update there/bob set n n + 10' '  on failure: update here/ann set n n + 10' 'may drop a - there' \
     'at end: expect here/ann.n >= 0 and there/bob.n >= 0' 'ignore rule one-request'
 answers "an ending that a weak requirement allows is shown" 0
-says 'SAFE, if a write of there.n may be skipped for good'
+says 'UNDECIDED, one question: may a write of there.n be skipped for good'
 says 'and if a run may end with here/ann.n = 100 and there/bob.n = 10'
 follow ignore
 answers "such an ending can be confirmed" 0 --strict=safe
@@ -77,13 +77,13 @@ says_not 'deadlock'
 
 design 'store db' 'node a b' 'a: write db/state "active"' 'b: write db/state "cancelled"' 'start b at 1s' 'may delay'
 answers "a result that depends on the order of two requests is shown" 0
-says 'SAFE, if the order of the workers may decide between "cancelled" and "active" for db/state'
+says 'UNDECIDED, one question: may the order of the workers decide between "cancelled" and "active" for db/state'
 follow ignore
 answers "any order can be confirmed" 0 --strict=safe
 design 'store db' 'lock l central ttl 5s' 'node a b c d' 'a: write db/state "active"' 'b: write db/state "cancelled"' \
     'start b at 1s' 'c, d:' '  acquire l' '  release l' 'may delay up to 2s'
 answers "a lock of other workers does not hide that order" 0
-says 'SAFE, if the order of the workers may decide between "cancelled" and "active" for db/state'
+says 'UNDECIDED, one question: may the order of the workers decide between "cancelled" and "active" for db/state'
 
 design 'store db x 0 y 0 z 0' 'node a' 'a:' '  write db/x 1' '  write db/y 1' '  write db/z 1' 'may crash a' \
     'at end: expect db/x = db/y' 'at end: expect db/y = db/z' 'at end: expect db/z <= db/x' 'always: expect db/x < 2'

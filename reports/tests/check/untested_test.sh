@@ -32,7 +32,7 @@ design() { printf '%s\n' 'fencepost 2' "$@" >design.fence; }
 
 design 'table t at db' '  row 1 n 0' 'store s' 'node w' 'w:' '  write s/x 1' '  update t/1 set n 1 where n > 5' 'may crash w'
 check "a write that is always refused is no plain SAFE" 1 check design.fence -j 1 --strict=safe
-says 'SAFE, if every write of t.n may be refused, even without faults'
+says 'UNDECIDED, one question: may every write of t.n be refused, even without faults'
 echo 'ignore t.n' >>design.fence
 check "the offered line confirms that" 0 check design.fence -j 1
 says_not 'may be refused'

@@ -11,7 +11,7 @@ done
 check "list explains a cell of check" 0 list STALE
 says 'overwrite newer data (the rule no-stale-write)'
 for cell in LOST TWICE WRONG DISAGREE ERROR safe overlap undecided 'not tried' 'NEVER WORKS AGAIN' \
-    'no harm: split-brain' takeover SAFE 'NOT SAFE' 'HALF DONE' UNDECIDED; do
+    'no harm: split-brain' takeover SAFE 'NOT SAFE' 'NO HARM FOUND' UNDECIDED; do
     check "list takes $cell for a word of check's answer, whatever else mentions it" 0 list "$cell"
     says 'In the answer of'
 done

@@ -16,20 +16,20 @@ alive-divides-by-zero|run|0|6:21: warning: this is a division by zero|this run i
 crash-keeps-log-in-flight|check|0||only unsent changes are lost
 decides-unquoted|run|1||violates at-end
 field-of-other-kind|run|0|10:29: warning: m.index is always none|holds
-for-over-set|check|0|8:12: warning: 'votes' is no group|SAFE, if line 8
-foreign-boottime|check|0|11:3: warning: 'until' takes|SAFE, if line 11
+for-over-set|check|4|8:12: warning: 'votes' is no group|UNDECIDED, one question: is line 8 meant
+foreign-boottime|check|4|11:3: warning: 'until' takes|UNDECIDED, one question: is line 11 meant
 foreign-my|run|0|9:20: warning: my.ballot is always none|holds
 group-twice|check|0||SAFE:
 lead-until-duration|run|0|11:3: warning: 'until' takes|holds
 long-slow-period|check|1||NOT SAFE
 save-takes-later-value|run|1||found.n = 1, acked.n = 2
 save-takes-later-value|check|1||NOT SAFE
-saved-boottime|check|0|9:3: warning: this saves|SAFE, if line 9
+saved-boottime|check|4|9:3: warning: this saves|UNDECIDED, one question: is line 9 meant
 saved-boottime|fuzz|0|9:3: warning: this saves|what line 9 was meant to say
 stream-overtaken|run|1|4:15: warning: 'stream' keeps only|assertion
 test-expect|run|0|12:11: warning: nothing judges|holds
 test-in-for|coverage|0||Your tests reach all 3 outcomes
-value-shadow|check|0|8:28: warning: behind 'where'|SAFE, if line 8
+value-shadow|check|4|8:28: warning: behind 'where'|UNDECIDED, one question: is line 8 meant
 wait-for-misses-its-moment|run|0||this run is undecided
 wiped-disk|check|1||NOT SAFE
 END

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: MIT
  *
- * endings.c - collects the *other endings*: results that are no harm, but that only a fault leads to. `check` shows
- * them to the user, as "SAFE, if a run may end with ...". result_part.h defines the words. Begin with
+ * endings.c - collects the *other endings*: results that are no harm, but that only a fault leads to. The user is
+ * asked about them: "may a run end with ...?" result_part.h defines the words. Begin with
  * is_fault_free_ending(), at the end.
  *
  * The reference runs of a verdict repeat the restarts of the judged run, and let its failed workers stop between two

@@ -12,7 +12,7 @@
  * so have no serial runs to compare with. result_part.h defines the other words.
  *
  * The dangerous error is to report too little: the design can then be SAFE although nothing checks the step. A needless
- * report at worst makes the answer "SAFE, if" (fuzz/check/answer/unjudged.c).
+ * report at worst leads to a question (fuzz/check/answer/unjudged.c).
  *
  * What must stay true:
  *  1. A write is reported unless is_compared() or needs_no_judge() has a reason. A new exception belongs there.

@@ -113,7 +113,7 @@ a, b:
   release fill
 may pause a b up to 20s
 END
-check "a late write of the only possible value is excused" 0 check cache.fence --strict=half-done
+check "a late write of the only possible value is excused" 0 check cache.fence
 begins 'though there can be an overlap'
 check "exhaust counts it, and says that it harmed no data" 1 exhaust cache.fence --faults 1 --json
 says '"harmed_no_data":true'
@@ -141,10 +141,10 @@ begins 't.n grows for ever'
 
 printf '%s\n' 'fencepost 2' 'table t' '  row r n 100' 'node a' 'a:' '  update t/r set n n - 10' 'may crash' >debit.fence
 check "the answer names a write that a restart repeats" 0 check debit.fence
-says 'SAFE, if each start of a worker may change t.n again'
+says 'UNDECIDED, one question: may each start of a worker change t.n again'
 printf '%s\n' 'fencepost 2' 'table t' 'node a' 'a:' '  insert t/1 n 1' '  on timeout: effect "refund" key "1"' 'may drop' >refund.fence
 check "the first line says that a handler's side effect was not compared" 0 check refund.fence
-begins 'SAFE, if nothing relies on whether and how often "refund" happens'
+begins 'UNDECIDED, one question: does it matter whether and how often "refund" happens'
 for search in 'fuzz -n 50' 'exhaust --faults 1'; do
     # shellcheck disable=SC2086 # a command with its options
     "$fencepost" $search refund.fence >searched 2>&1
