@@ -46,6 +46,6 @@ says '"severity":"broken-promise"'
 sed 's/"done"/me/' same.fence >different.fence
 check "nor do they give one" 1 run different.fence --json
 says '"severity":"harm"'
-check "check does not say that an excused rule is never broken" 0 check same.fence
+check "check does not say that an excused rule is never broken" 4 check same.fence
 says 'no-stale-write can break, but'
 conclude

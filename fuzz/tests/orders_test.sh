@@ -47,7 +47,7 @@ complains 'a starts 160ms late'
 like tied-watchers '' 'net a - t delay 5ms' 'net b - t delay 5ms'
 is_found 'watchers whose own net lines have equal delays'
 like tied-watchers '' 'net a - t delay 1ms' 'net b - t delay 1001us'
-check 'unequal delays fix the order, however small the difference' 0 check design.fence -j 1
+check 'unequal delays fix the order, however small the difference' 4 check design.fence -j 1
 says 'UNDECIDED, one question: do the workers always start when the file says? Apart from that, no single fault'
 check 'also for fuzz' 0 fuzz design.fence -j 1 -n 5000
 
@@ -158,14 +158,14 @@ is_found 'a broadcast to a group'
 
 like broadcast 's/  send others "commit"/  send backup "commit"\
   send member "commit"/'
-check 'two send steps keep their order' 0 check design.fence -j 1
+check 'two send steps keep their order' 4 check design.fence -j 1
 says 'UNDECIDED, one question: do the workers always start when the file says? Apart from that, no single fault'
 check 'also for fuzz' 0 fuzz design.fence -j 1 -n 5000
 
 like broadcast-in-a-loop 's/  for peer in others: send .*/  for peer in others:\
     send [peer] "commit"\
     wait 1ms/'
-check 'check names a loop whose order it cannot vary' 0 check design.fence -j 1
+check 'check names a loop whose order it cannot vary' 4 check design.fence -j 1
 says 'other orders of the nodes in line 9'
 check 'and so does fuzz' 0 fuzz design.fence -j 1 -n 2000
 cat err >>out && says 'other orders of the nodes in line 9'

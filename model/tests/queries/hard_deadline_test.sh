@@ -29,10 +29,10 @@ END
 }
 
 # searches NAME STATUS
-searches() {
+searches() { # TITLE STATUS [STATUS OF CHECK]
     check "fuzz: $1" "$2" fuzz -j 1 -n 300 --json s.fence
     check "exhaust: $1" "$2" exhaust --faults 1 --json s.fence
-    check "check: $1" "$2" check -j 1 --json s.fence
+    check "check: $1" "${3:-$2}" check -j 1 --json s.fence
 }
 
 pair "$hard" 'until 80s' 'at 5500ms: cut main -> spare for 59s'
@@ -55,7 +55,8 @@ check "exactly the limit needs no excuse" 0 run s.fence
 says_not 'excused'
 
 pair "$hard" 'until 15s' 'at most 1 fault' 'may pause main up to 4900ms'
-searches "a pause that is too short" 0
+searches "a pause that is too short" 0 4
+says 'do the workers always start when the file says?'
 pair "$hard" 'until 15s' 'at most 1 fault' 'may pause main up to 5100ms'
 searches "a pause that is just long enough" 1
 pair 'always within 1m even during faults' 'until 70s' 'at most 1 fault' 'may pause main'

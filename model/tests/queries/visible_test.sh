@@ -208,7 +208,7 @@ says 'expect n.my.active never'
 for line in 'a.my.role != "primray"' 'a.my.at < b.my.at' 'a.my.at > 1s'; do
     printf '%s\n' 'fencepost 2' 'node a b' 'a, b:' '  let my.role = "primary"' '  let my.at = boottime' '  work 1s' \
         'may pause a up to 1s' "always: expect $line" >a.fence
-    check "a line that holds by a slip is not plainly safe: $line" 0 check a.fence
+    check "a line that holds by a slip is not plainly safe: $line" 4 check a.fence
     says 'UNDECIDED, one question: is line 8 meant'
 done
 

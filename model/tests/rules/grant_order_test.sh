@@ -84,10 +84,11 @@ searched() {
         '  acquire l' '  let my.on = 1' 'a.t, b.t:' '  wait 1s' '  if me = b: wait 12s' "  $2" 'may pause a' >d.fence
     check "check: $2" "$1" check --json -j 1 d.fence
 }
-searched 0 'write db/x me'
-says '"safe_if":["the write in line 12 is not under l"'
-check "check offers both lines" 1 check --strict=safe -j 1 d.fence
-says "add \`for l\` there; if not, add \`for none\`"
+searched 4 'write db/x me'
+says '"safe_if":["is it true that the write in line 12 is under l?"'
+check "check offers both lines" 4 check -j 1 d.fence
+says '    for l'
+says '    for none'
 searched 0 'write db/x me for none'
 says '"safe_if":[]'
 searched 1 'if my.on = 1: write db/x me'

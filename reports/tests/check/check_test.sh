@@ -50,7 +50,7 @@ says_not 'would have stopped'
 says_not 'avoids it'
 check "the file with the fix runs" 0 run fixed.fence
 holds fixed.fence '[fixed] if unchanged'
-check "its new case is safe" 0 check fixed.fence --case fixed
+check "its new case is safe" 4 check fixed.fence --case fixed
 begins "UNDECIDED, one question: may each start of a worker change db again? Apart from that, no single fault that the \`may\` lines allow does harm, though there can be an overlap."
 check "but not for --strict" 1 check fixed.fence --case fixed --strict
 begins 'NOT SAFE: one pause of a worker can lead to an overlap.'
@@ -234,7 +234,7 @@ says_not ' safe'
 printf '%s\n' 'fencepost 2' 'lock l redis-nx ttl 30s' 'store db n 0' 'node a b' 'a, b:' '  acquire l' '  read db/n as n' \
     '  work 5s' '  write db/n n + 1 if unchanged' '  release l' 'may pause' >polls.fence
 check "a cell that uses up its work is searched again without its idle polls" 0 check polls.fence --work 1%
-begins 'SAFE, if the exact moment of a poll does not matter'
+says 'ignore rule exact-polls'
 sed 's/a b$/a b c d/; s/^a, b/&, c, d/' polls.fence >four.fence
 check "a cell that is too long for a proof names the loop, and the lines that would help" 0 check four.fence --work 1% -v
 begins 'NO HARM FOUND'

@@ -205,6 +205,6 @@ for file in "$tree"/scenarios/classic/*.fence; do
         bad "it ends with: $(tail -n 2 out)"
     fi
 done
-check "a verdict line names its assumption" 0 check "$tree/scenarios/seeds/j2-zombie-completion.fence" -j 1
+check "a verdict line names its assumption" 4 check "$tree/scenarios/seeds/j2-zombie-completion.fence" -j 1
 says 'fenced: UNDECIDED, one question: must lines 31 and 32 (not judged) hold under faults?'
 conclude

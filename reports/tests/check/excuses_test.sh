@@ -16,13 +16,15 @@ for row in $rows; do
     # shellcheck disable=SC2086 # a command with its options
     set -- ${command:-check} -j 1 --json
 
-    check "a correct design passes by the excuse $row" 0 "$@" "$design"
+    status=$(sed -n 's/^# status: //p' "$design") twin_status=$(sed -n 's/^# status of the twin: //p' "$design")
+    check "a correct design does no harm by the excuse $row" "${status:-0}" "$@" "$design"
     if grep -q "\"excuses\":\[[^]]*\"$row\"" out; then good; else bad "it does not need that excuse"; fi
 
     sed "$(sed -n 's/^# twin: //p' "$design")" "$design" | grep -v '^#' >twin.fence
     name="the twin for $row differs in one line"
     if [ "$(grep -v '^#' "$design" | diff - twin.fence | grep -c '^<')" -eq 1 ]; then good; else bad "it does not"; fi
-    check "the twin for $row fails" 1 "$@" twin.fence
+    check "the twin for $row fails" "${twin_status:-1}" "$@" twin.fence
+    [ -z "$twin_status" ] || says '"result":"half-done"'
 done
 
 printf '%s\n' 'fencepost 2' 'queue jobs lease 30s' '  job "top-up"' 'store bank balance 100' 'node w' 'w:' \

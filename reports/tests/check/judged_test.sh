@@ -19,22 +19,22 @@ says_not 'every step checks the lease'
 # --- what nothing judges
 
 like uncompared-message-lost ''
-answers "--strict=safe fails for a side effect that nothing judges" 1 --strict=safe
+answers "--strict=safe does not pass a side effect that nothing judges" 4 --strict=safe
 follow 'at end'
 answers "the advised line finds the lost message" 1
 says 'can break this requirement: "ship" happens at least once'
 like uncompared-message-lost '' 'always: expect effect "ship" at most once'
-answers "an upper bound says nothing of a side effect that never happens" 0
+answers "an upper bound says nothing of a side effect that never happens" 4
 says 'UNDECIDED, one question: does it matter whether "ship" happens'
 follow ignore
 answers "a waived side effect is still named" 0 --strict=safe
 says 'SAFE: no single fault breaks a rule. The file ignores `effect "ship"`. This is only about one fault at a time'
 like uncompared-refund ''
-answers "a side effect after a failure is unjudged" 0
+answers "a side effect after a failure is unjudged" 4
 follow 'at end'
 answers "the advised line finds the order that is paid and refunded" 1
 like uncompared-refund '' 'at end: expect orders/1.state = "paid" or effect "refund" at least once' 'may drop'
-answers "a lower bound says nothing of a refund too many" 0
+answers "a lower bound says nothing of a refund too many" 4
 says 'UNDECIDED, one question: does it matter how often "refund" happens'
 
 two_orders() {
@@ -45,7 +45,7 @@ two_orders() {
 }
 two_orders '      break'
 { sed '/may/d; /"ack"/d' design.fence && echo 'may duplicate'; } >repeated.fence
-check "at least once does not judge a second order" 0 check repeated.fence
+check "at least once does not judge a second order" 4 check repeated.fence
 says 'UNDECIDED, one question: does it matter whether "ship" happens every time'
 says 'expect effect "ship" at least 2 times'
 two_orders "$(printf '%s\n' '      receive "ack" within 5s as a' '      on timeout: continue' '      if a.id = id: break')"
@@ -54,7 +54,7 @@ answers "the death for good of the only sender is excused, as that of any last s
 design 'table runs' '  row a done none' '  row b done none' 'node w' 'w:' '  update runs/a set done now' \
     '  update runs/b set done now' 'at end: expect runs/a.done != none' 'may drop'
 sed 's/may drop/may duplicate/' design.fence >repeated.fence
-check "a line about one row does not judge its whole column" 0 check repeated.fence
+check "a line about one row does not judge its whole column" 4 check repeated.fence
 says 'runs.done is written every time'
 follow 'at end'
 answers "the advised line judges both rows" 1

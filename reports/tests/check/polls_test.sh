@@ -14,12 +14,15 @@ check "a sum behind a false condition keeps no run going" 0 \
 if [ "$(grep -o '"events":[0-9]*' out | uniq | wc -l)" -eq 1 ]; then good; else bad "the cases differ in events"; fi
 
 { cat "$polls/queue.fence" && echo 'may crash w1 w2 w3'; } >fast.fence
-check "fast polls give SAFE, if, which --strict=safe fails" 1 check fast.fence --work 3% --strict=safe
-says 'SAFE, if the exact moment of a poll does not matter.'
+check "fast polls give NO HARM FOUND, which --strict=safe fails" 1 check fast.fence --work 3% --strict=safe
+says 'NO HARM FOUND. This is no proof'
+says 'no harm found'
 says 'at line 18 asks again every 200ms'
 says 'ignore rule exact-polls'
 check "JSON names the assumption" 0 check fast.fence --work 3% --json -j 1
 says '"safe_if":["the exact moment of a poll does not matter"]'
+says '"verdict":"no-harm-found"'
+says '"row":"worker-crashes","result":"no-harm-found"'
 says '"skipped_polls":{"rule":"exact-polls","line":18,"period_ns":200000000}'
 cp out one
 check "the number of processes changes nothing" 0 check fast.fence --work 3% --json -j 2

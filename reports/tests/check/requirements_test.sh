@@ -8,32 +8,35 @@
 . "$tree/reports/tests/check/designs.sh"
 
 like once-cron-no-lock '' 'may crash'
-answers "a side effect for each start stands in the first line" 0
+answers "a side effect for each start stands in the first line" 4
 says 'UNDECIDED, one question: may "send report" happen 2 times'
 follow always
 answers "the line that forbids it makes it harm" 1
 says 'violated    "send report" happens at most once'
 like once-cron-no-lock '' 'may crash'
-answers "JUnit fails for SAFE, if" 1 --strict=safe --format junit
-says '<failure'
-answers "JSON has the condition and the requirements" 0 --json
-says '"safe_if":["\"send report\" may happen 2 times'
+answers "JUnit has an error for a question" 4 --format junit
+says '<error'
+says 'ignore rule one-request'
+answers "JSON has the question and the requirements" 4 --json
+says '"verdict":"undecided"'
+says '"questions":[{"text":"may \"send report\" happen 2 times'
+says '"safe_if":["may \"send report\" happen 2 times'
 says '"source":"assumed","state":"holds"'
-answers "--strict=safe fails for SAFE, if" 1 --strict=safe
+answers "--strict=safe does not pass a question either" 4 --strict=safe
 follow ignore
 answers "the line that confirms it gives SAFE" 0 --strict=safe
 says 'SAFE: '
 
 for change in 'update t/r set n n - 10' 'update t/r set n n + 10' 'insert t/[next] n 1'; do
     design 'table t' '  row r n 100' 'node a' 'a:' "  $change" 'may crash a'
-    answers "$change happens for each start" 0
+    answers "$change happens for each start" 4
     follow 'at end'
     answers "the advised line forbids a second $change" 1
     says 'crash of a worker can break this requirement'
 done
 
 design 'table t' '  row r n 100' 'node a' 'a:' '  update t/r set n n + 10'
-answers "a result that holds says that a failed worker may not count" 0
+answers "a result that holds says that a failed worker may not count" 4
 says 'ends as 110, as without faults, or as if a worker that failed had not run'
 says_not 'had run again'
 echo 'ignore rule one-request' >>design.fence
@@ -43,9 +46,9 @@ says 'or as if a worker that failed had not run, or had run again'
 design 'table here' '  row ann n 100' 'table there' '  row bob n 0' 'node a' 'a:' '  update here/ann set n n - 10' \
     '  update there/bob set n n + 10' '  on failure: update here/ann set n n + 10' 'may drop a - there' \
     'at end: expect here/ann.n >= 0 and there/bob.n >= 0' 'ignore rule one-request'
-answers "an ending that a weak requirement allows is shown" 0
-says 'UNDECIDED, one question: may a write of there.n be skipped for good'
-says 'and if a run may end with here/ann.n = 100 and there/bob.n = 10'
+answers "an ending that a weak requirement allows is shown" 4
+says 'UNDECIDED, 2 questions: may a write of there.n be skipped for good'
+says 'May a run end with here/ann.n = 100 and there/bob.n = 10'
 follow ignore
 answers "such an ending can be confirmed" 0 --strict=safe
 sed '/on failure/s/+ 10/+ 20/' design.fence >twice.fence
@@ -54,8 +57,9 @@ check "a refund that is too large is harm all the same" 1 check twice.fence
 design 'table t at db' '  row x n 0' '  row y n 0' 'node a b' 'may pause a up to 1s' \
     'a:' '  transaction db:' '    update t/x set n 1' '    update t/y set n 1' \
     'b:' '  transaction db:' '    update t/y set n 2' '    update t/x set n 2'
-answers "a transaction that a deadlock fails is shown" 0
-says 'if a transaction may fail in a deadlock'
+answers "a transaction that a deadlock fails is shown" 4
+says 'a transaction fail in a deadlock'
+says 'Next: fencepost explain'
 
 # deadlock_in_loop AFTER-NODE HANDLER: the same deadlock, in two rounds of a loop.
 deadlock_in_loop() {
@@ -65,8 +69,8 @@ deadlock_in_loop() {
 }
 for handler in '' '    on conflict: stop' '    on conflict: break'; do
     deadlock_in_loop '' "$handler"
-    answers "a loop is no retry if the conflict leaves it, with '$handler'" 0
-    says 'if a transaction may fail in a deadlock'
+    answers "a loop is no retry if the conflict leaves it, with '$handler'" 4
+    says 'a transaction fail in a deadlock'
 done
 deadlock_in_loop '' '    on conflict: wait 1s'
 answers "a loop that goes on after the conflict is a retry" 0
@@ -76,13 +80,13 @@ answers "so is a restart" 0
 says_not 'deadlock'
 
 design 'store db' 'node a b' 'a: write db/state "active"' 'b: write db/state "cancelled"' 'start b at 1s' 'may delay'
-answers "a result that depends on the order of two requests is shown" 0
+answers "a result that depends on the order of two requests is shown" 4
 says 'UNDECIDED, one question: may the order of the workers decide between "cancelled" and "active" for db/state'
 follow ignore
 answers "any order can be confirmed" 0 --strict=safe
 design 'store db' 'lock l central ttl 5s' 'node a b c d' 'a: write db/state "active"' 'b: write db/state "cancelled"' \
     'start b at 1s' 'c, d:' '  acquire l' '  release l' 'may delay up to 2s'
-answers "a lock of other workers does not hide that order" 0
+answers "a lock of other workers does not hide that order" 4
 says 'UNDECIDED, one question: may the order of the workers decide between "cancelled" and "active" for db/state'
 
 design 'store db x 0 y 0 z 0' 'node a' 'a:' '  write db/x 1' '  write db/y 1' '  write db/z 1' 'may crash a' \
@@ -101,7 +105,7 @@ like headline-extra-row '' 'may drop'
 answers "a repeated side effect comes before an extra row" 1
 says 'can repeat a side effect: "charge card"'
 like dual-write-index '' 'may crash api'
-answers "the answer says whether a restart repairs half-done work" 0
+answers "the answer says whether a restart repairs half-done work" 4
 says 'A restart would repair it'
 says_not 'ignore index'
 

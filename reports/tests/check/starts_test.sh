@@ -22,10 +22,11 @@ check "and its finding replays" 0 run found.fence
 says 'violates no-lost-update'
 
 with different-programs 'may duplicate db -> deposit'
-check "the order of other workers is an assumption" 1 check design.fence -j 1 --strict=safe -v
-says 'With `start deposit at 1s`, the run violates no-lost-update'
+check "the order of other workers is an assumption" 4 check design.fence -j 1 --strict=safe -v
+says 'This run violates no-lost-update'
+says "--only 'start deposit at 1s'"
 says 'each worker in turn had every start time, up to'
-check "JSON has the bound of the starts" 0 check design.fence -j 1 --json
+check "JSON has the bound of the starts" 4 check design.fence -j 1 --json
 says_not '"start_bound_ns":null'
 check "fuzz mentions such harm" 0 fuzz design.fence -j 1 -n 100000
 says 'Some runs fail only because a worker starts late'

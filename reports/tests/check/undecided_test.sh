@@ -17,8 +17,8 @@ cron() {
 }
 
 cron
-answers "a table with keys from the clock gets room for a jump" 0
-says 'SAFE, if'
+answers "a table with keys from the clock gets room for a jump" 4
+says 'UNDECIDED, '
 
 cron 'limit rows 20'
 answers "a table that a jump fills is named, with that jump" 4

@@ -31,26 +31,26 @@ says 'lines 14 and 18 without the safeguard drain-first'
 design() { printf '%s\n' 'fencepost 2' "$@" >design.fence; }
 
 design 'table t at db' '  row 1 n 0' 'store s' 'node w' 'w:' '  write s/x 1' '  update t/1 set n 1 where n > 5' 'may crash w'
-check "a write that is always refused is no plain SAFE" 1 check design.fence -j 1 --strict=safe
+check "a write that is always refused is no plain SAFE" 4 check design.fence -j 1 --strict=safe
 says 'UNDECIDED, one question: may every write of t.n be refused, even without faults'
 echo 'ignore t.n' >>design.fence
 check "the offered line confirms that" 0 check design.fence -j 1
-says_not 'may be refused'
+says_not 'be refused'
 
 jobs() {
     design 'queue q lease 10s' '  job "j"' 'store db' 'node a b' 'a, b:' '  claim q within 30s as job' \
         '  on timeout: stop' '  write db/x 1' "$@" 'may pause a up to 1s'
 }
 jobs
-check "nor is a job that is never completed" 1 check design.fence -j 1 --strict=safe
-says 'a job of q may stay open for ever, even without faults'
-says '`ignore q`'
+check "nor is a job that is never completed" 4 check design.fence -j 1 --strict=safe
+says 'may a job of q stay open for ever, even without faults?'
+says '    ignore q'
 jobs 'ignore q'
 check "the offered line confirms that too" 0 check design.fence -j 1
-says_not 'may stay open'
+says_not 'stay open'
 jobs '  complete job'
 check "a job that is completed needs no such line" 0 check design.fence -j 1
-says_not 'may stay open'
+says_not 'stay open'
 
 design 'store s replicas 2' 'node w r' 'w: write s/x 1' 'r: read s.2/x' 'may pause w up to 1s'
 check "check says that it does not judge reads of replicas" 0 check design.fence -j 1

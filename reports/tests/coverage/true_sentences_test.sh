@@ -35,8 +35,8 @@ check "so is one behind a clock that checks no lease" 1 check unlocked.fence -j 
 says 'violated    "log: lease is over"'
 sed '/^may skew/d; s/pause w1 w2/pause w1/; s/^lock /case today with store-token\
 &/' lease-check.fence >fenced.fence
-check "a side effect that is not compared is a condition of the verdict" 0 check fenced.fence -j 1
-says 'SAFE, if'
+check "a side effect that is not compared is a question" 4 check fenced.fence -j 1
+says 'UNDECIDED, '
 says 'log: lease is over'
 
 cover "harm from clock skew alone is an outcome of its expect line" skew

@@ -169,8 +169,8 @@ for key in "$lessons"/*.key; do
     holds "$file" "[yours] may "
     check "the key of lesson $lesson is graded as fixed" 0 run --grade "$file"
     if [ "$lesson" = 02 ]; then
-        check_long "only a restart of rs-b, which adds 7 again, is a condition" 0 check -j 1 --case yours "$file"
-        says 'UNDECIDED, one question: may a run end with wal = 164. Apart from that,'
+        check_long "only a restart of rs-b, which adds 7 again, is a question" 4 check -j 1 --case yours "$file"
+        says 'UNDECIDED, one question: may a run end with wal = 164? Apart from that,'
     else
         check_long "it passes the class check without a condition" 0 check -j 1 --strict=safe --case yours "$file"
         if head -n 1 out | grep -q '^SAFE: '; then good; else bad "$(head -n 1 out)"; fi

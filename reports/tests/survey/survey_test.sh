@@ -136,9 +136,9 @@ row_is 'fay not tried'
 says 'fay: class/fay/lock.fence: there is nothing to check'
 says_not 'from 28s'
 complains "did you mean 'acquire'"
-name='what is safe only under an assumption does not look safe'
+name='a design with an open question does not look safe'
 row_is 'cy undecided'
-holds all/index.html 'SAFE, if '
+holds all/index.html 'UNDECIDED, one question: '
 holds_not all/index.html '<td class="safe" data-column'
 name='the page of a class leads to the details'
 holds all/index.html '&lt;i&gt;dee'
@@ -163,7 +163,7 @@ says 'a worker pauses: overlap (only pause tried)'
 check "a file with two designs has its worst and its best" 0 check deposit.fence class/cy
 row_is 'file before the fix after the fix why, before the fix'
 row_is 'deposit not safe undecided lost update when a worker pauses'
-row_is 'class/cy/lock undecided - it depends on an assumption'
+row_is 'class/cy/lock undecided - a question is open'
 check "what --strict fails is not safe" 1 check class/cy class/cy/../cy --strict
 says 'not safe  overlap when a worker pauses'
 sed 's/^case today violates no-lost-update/case today/' deposit.fence >unsafe.fence

@@ -188,7 +188,7 @@ says 'with 3 seeds'
 
 printf '%s\n' 'fencepost 2' 'store db' 'node a' 'until 9s' 'a: write db/x 1' 'always: expect db/x != 2' 'may pause a' >write.fence
 with write 'every 2s..3s: pause a for 1s'
-check "check leaves random lines out of its searches" 0 check a.fence
+check "check leaves random lines out of its searches" 4 check a.fence
 says 'UNDECIDED, one question: must the random faults of line 8'
 check "and so does exhaust" 0 exhaust --faults 1 a.fence
 says 'Not tried: the random faults of line 8'

@@ -84,14 +84,16 @@ a:
     write db/to 10
 may crash a up to 5s
 END
-check "half-done work heads the answer" 0 check transfer.fence
-begins 'HALF DONE: one crash of a worker'
+check "half-done work heads the answer" 4 check transfer.fence
+begins 'UNDECIDED, '
+says 'stay half done?'
+says 'One crash of a worker can leave work half done'
 says 'db/to ends as 0, not 10'
-check "--strict=half-done fails it" 1 check transfer.fence --strict=half-done --json
+check "--strict=half-done is the default" 4 check transfer.fence --strict=half-done --json
 says '"result":"half-done"'
-check "so does --strict" 1 check transfer.fence --strict
+check "--strict does not make it harm" 4 check transfer.fence --strict
 check "--strict has no other value" 2 check transfer.fence --strict=half
-complains '--strict=half-done'
+complains '--strict=safe'
 check "a search does not count it" 0 exhaust transfer.fence --faults 1
 sed 's/^case today/& holds and whole-work/' transfer.fence >whole.fence
 check "JSON has the released word for half-done work that is harm" 1 check whole.fence --json
@@ -140,11 +142,11 @@ check "a number that grows for ever is not compared" 4 check endless.fence
 begins 't.n grows for ever'
 
 printf '%s\n' 'fencepost 2' 'table t' '  row r n 100' 'node a' 'a:' '  update t/r set n n - 10' 'may crash' >debit.fence
-check "the answer names a write that a restart repeats" 0 check debit.fence
+check "the answer names a write that a restart repeats" 4 check debit.fence
 says 'UNDECIDED, one question: may each start of a worker change t.n again'
 printf '%s\n' 'fencepost 2' 'table t' 'node a' 'a:' '  insert t/1 n 1' '  on timeout: effect "refund" key "1"' 'may drop' >refund.fence
-check "the first line says that a handler's side effect was not compared" 0 check refund.fence
-begins 'UNDECIDED, one question: does it matter whether and how often "refund" happens'
+check "the first line says that a handler's side effect was not compared" 4 check refund.fence
+begins 'UNDECIDED, 2 questions: does it matter whether and how often "refund" happens'
 for search in 'fuzz -n 50' 'exhaust --faults 1'; do
     # shellcheck disable=SC2086 # a command with its options
     "$fencepost" $search refund.fence >searched 2>&1

@@ -191,11 +191,20 @@ static int execute(struct player *p, char *arguments)
 }
 
 static const struct verdict {
-    const char *word, *begins, *asks;
+    const char *word, *begins;
     int status;
-} verdicts[] = {{"safe", "SAFE:", "", 0},           {"no-harm", "NO HARM FOUND", "", 0},
-                {"question", "UNDECIDED, ", "", 4}, {"half-done", "UNDECIDED, ", " stay half done?", 4},
-                {"undecided", "UNDECIDED:", "", 4}, {"not-safe", "NOT SAFE:", "", 1}};
+    bool is_half_done; /* it asks whether work may stay half done */
+} verdicts[] = {{"safe", "SAFE:", 0, false},           {"no-harm", "NO HARM FOUND", 0, false},
+                {"question", "UNDECIDED, ", 4, false}, {"half-done", "UNDECIDED, ", 4, true},
+                {"undecided", "UNDECIDED:", 4, false}, {"not-safe", "NOT SAFE:", 1, false},
+                {"harmless", "SAFE:", 0, false},       {"harmless", "NO HARM FOUND", 0, false},
+                {"harmless", "UNDECIDED, ", 4, false}};
+
+static bool has_verdict(const char *answer, int status, const struct verdict *v)
+{
+    const bool is_half_done = begins_with(answer, "UNDECIDED, ") && strstr(answer, " stay half done?") != NULL;
+    return status == v->status && begins_with(answer, v->begins) && is_half_done == v->is_half_done;
+}
 
 /* This note is wrong for most designs, so a verdict comes with it only if the story quotes it. */
 static void refuse_rare_notes(struct player *p)
@@ -215,14 +224,14 @@ static bool has_outcome(struct player *p, int status, char *wanted)
         has |= is_known && **word == '0' + status;
         for (const struct verdict *v = verdicts; v < verdicts + sizeof verdicts / sizeof *verdicts; v++) {
             is_known |= strcmp(*word, v->word) == 0;
-            if (strcmp(*word, v->word) == 0 && status == v->status && begins_with(p->out, v->begins) &&
-                strstr(p->out, v->asks) != NULL) {
+            if (strcmp(*word, v->word) == 0 && has_verdict(p->out, status, v)) {
                 has = true;
                 refuse_rare_notes(p);
             }
         }
         if (!is_known)
-            fail(p, "expected a status, or safe, no-harm, question, half-done, undecided or not-safe; found ", *word);
+            fail(p, "expected a status, or safe, no-harm, question, harmless, half-done, undecided or not-safe; found ",
+                 *word);
     }
     return has;
 }

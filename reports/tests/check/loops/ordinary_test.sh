@@ -13,10 +13,13 @@ passes() { # NAME ANSWER
 }
 passes etcd-batch 'SAFE: '
 passes sql-lease-leader 'SAFE: '
-passes quorum-scheduler 'SAFE, if it does not matter in which round'
-for name in advisory-cron kafka-consumer lease-counter shard-leases skip-locked-reaper sqs-extend; do
+passes quorum-scheduler 'NO HARM FOUND'
+says 'ignore rule every-round'
+for name in advisory-cron kafka-consumer shard-leases skip-locked-reaper sqs-extend; do
     passes "$name" 'NO HARM FOUND'
 done
+check "a reduced search keeps its question" 4 check "$loops/lease-counter.fence"
+says 'UNDECIDED, one question: may writes of db/counter be missing?'
 check "a cron job without a requirement about its reports is not judged" 4 check "$loops/cron-run-table.fence"
 says 'grows for ever'
 

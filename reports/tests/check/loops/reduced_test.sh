@@ -18,8 +18,8 @@ says_not '  holds '
 check "--strict=safe fails it" 1 check shards.fence --work 25% --strict=safe
 
 check "JSON marks the reduced search" 0 check shards.fence --work 25% --json -j 1
-says '"result":"undecided","severity":"none","reduced":true'
-says '"row":"worker-pauses","result":"undecided","text":"no harm found (only pause tried)","reduced":true'
+says '"result":"no-harm-found","severity":"none","reduced":true'
+says '"row":"worker-pauses","result":"no-harm-found","text":"no harm found (only pause tried)","reduced":true'
 says '"row":"message-twice","result":"safe"'
 says '"safe_if":[]'
 says_not '"state":"holds"'
@@ -36,9 +36,9 @@ says 'UNDECIDED'
 says_not 'NO HARM FOUND'
 
 { cat "$loops/lease-counter.fence" && echo 'may pause'; } >counter.fence
-check "a search without later rounds goes on as a reduced one, and keeps its condition" 0 check counter.fence --work 5%
-says 'NO HARM FOUND, if writes of db/counter may be missing'
-says 'today: NO HARM FOUND (no proof), if writes of db/counter may be missing'
+check "a search without later rounds goes on as a reduced one, and keeps its question" 4 check counter.fence --work 5%
+says 'UNDECIDED, one question: may writes of db/counter be missing? Apart from that, no single fault that was tried'
+says 'today: UNDECIDED, one question: may writes of db/counter be missing?'
 says_not 'every-round'
 
 { cat "$loops/etcd-batch.fence" && echo 'may crash w1 w2 w3'; } >batch.fence
