@@ -98,7 +98,7 @@
      * same program (fuzz/check/prove/saved_cells.h) */ \
     X(SHORTCUT_PROOFS, "proofs", true) \
     /* --- approximations. They can miss harm, so an answer that rests on one says so --- */ \
-    /* The exact moments of idle polls, and the faults in later rounds of an endless loop. The answer is "SAFE, if", \
+    /* The exact moments of idle polls, and the faults in later rounds of an endless loop. The answer is no proof,   \
      * unless the file ignores `exact-polls` or `every-round` (fuzz/check/prove/second_search.h) */ \
     X(SHORTCUT_POLLS, "polls", true) \
     /* In any loop, the faults that begin or end in a situation that was tried in another round. The answer is NO HARM \

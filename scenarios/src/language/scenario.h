@@ -109,7 +109,7 @@ struct value_name {
     char text[60];
 };
 
-/* What `check` accepts only with "SAFE, if". The line `ignore rule NAME` confirms that it may happen. */
+/* What keeps a design without harm from SAFE. The line `ignore rule NAME` confirms that it may happen. */
 enum doubt {
     DOUBT_REPEATS,  /* a side effect or an increment happens once for each start of a program */
     DOUBT_ENDING,   /* the requirements of the file accept an ending that no run without faults has */

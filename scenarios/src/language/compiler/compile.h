@@ -433,7 +433,7 @@ static inline const struct line *line_at(const struct compile *c, uint32_t index
 /* The grammar is recursive: a time can be arithmetic, an expression can name an event, and a message can ask what
  * another case has. So these few are defined in higher folders. */
 void complain(struct compile *c, const struct token *at, const char *format, ...) __attribute__((format(printf, 3, 4)));
-/* For a line that does not mean what it says, but that a released version accepted. `check` then says "SAFE, if". */
+/* For a line that does not mean what it says, but that a released version accepted. `check` then asks about it. */
 void warn_of_misreading(struct compile *c, const struct token *at, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Gives the warning if the line has no effect in any case that keeps it. */
