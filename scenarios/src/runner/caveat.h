@@ -79,13 +79,8 @@ static_assert(CAVEAT_KINDS <= 8 * sizeof(caveat_set), "a set has a bit for each 
 struct caveat_row {
     const char *name;  /* in JSON */
     const char *words; /* a template, for all caveats of this kind together: {what} is "lines 3 and 4", or the names */
-<<<<<<< ours
-    enum doubt doubt;  /* the doubt with which `check` says "SAFE, if"; DOUBTS: `check` only lists the caveat */
-    /* Why `run` or a search does not pass, as a clause; NULL: it passes all the same. */
-=======
     enum doubt doubt;  /* the doubt that it is to `check`; DOUBTS: `check` only lists the caveat */
-    /* Why --strict does not pass, as a clause, if the user asked for this to be judged; else NULL. */
->>>>>>> theirs
+    /* Why `run` or a search does not pass, as a clause; NULL: it passes all the same. */
     const char *reason;
 };
 extern const struct caveat_row caveat_table[CAVEAT_KINDS];
