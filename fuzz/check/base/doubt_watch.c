@@ -50,7 +50,7 @@ bool watch_for_doubts(void *watch, const struct schedule *schedule)
 
 bool example_raises_doubt(const struct design *d, const struct check_cell *example, enum doubt doubt)
 {
-    struct cell_run x = design_replay(d, example);
+    struct cell_run x = design_replay_with_flags(d, example);
     const bool is_harmless = cell_is_harmless(cell_run_kind(&x));
     if (is_harmless && doubt == DOUBT_ENDING && x.r->judge != NULL)
         result_add_ending(x.r->judge, x.r->sim, d->c->sim.names, &(struct endings){0});

@@ -49,19 +49,32 @@ struct cell_run design_compile(const struct design *d, const struct check_cell *
     return x;
 }
 
-struct cell_run design_replay(const struct design *d, const struct check_cell *cell)
+/* x has the compiled case. */
+static struct cell_run play(const struct design *d, const struct check_cell *cell, struct cell_run x)
 {
-    struct cell_run x = design_compile(d, cell);
-    if (x.c == NULL)
-        return x;
     /* The run is judged as the search has judged it. With these `signs`, its final data counts although the case may
      * not ask for that. The `leeway` says how to judge the file's lines if the search has moved the end or a start. */
     x.r = REPLAY(
         CASE_COMPILED(x.c),
-        .rules = {.is_changed = true, .signs = RULES_OF_RESULTS, .leeway = cell->own_faults ? NULL : &cell->leeway});
+        .rules = {.is_changed = true, .signs = RULES_OF_RESULTS, .leeway = cell->own_faults ? NULL : &cell->leeway},
+        .reads.ran = x.ran);
     if (x.r != NULL) /* the `unjudged` rules break by the order of the example's starts alone */
         choose_findings(cell, design_harms(d, x.c) & ~cell->unjudged, design_lesser(d, x.c), &x);
     return x;
+}
+
+struct cell_run design_replay(const struct design *d, const struct check_cell *cell)
+{
+    const struct cell_run x = design_compile(d, cell);
+    return x.c == NULL ? x : play(d, cell, x);
+}
+
+struct cell_run design_replay_with_flags(const struct design *d, const struct check_cell *cell)
+{
+    struct cell_run x = design_compile(d, cell);
+    if (x.c != NULL)
+        x.ran = calloc(ran_bytes(&x.c->model), 1);
+    return x.ran == NULL ? x : play(d, cell, x);
 }
 
 enum finding_kind cell_run_kind(const struct cell_run *x)
@@ -180,6 +193,7 @@ void cell_run_free(struct cell_run *r)
     compiled_free(r->c);
     scenario_free(r->scenario);
     free(r->text);
+    free(r->ran);
 }
 
 uint32_t fault_of_line(const struct cell_run *x, const struct check_cell *faults, uint32_t i)

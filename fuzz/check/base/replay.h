@@ -20,12 +20,14 @@ struct cell_run {
     struct scenario *scenario;
     const struct compiled *c;
     struct run *r;   /* NULL: these faults do not fit the design */
+    uint8_t *ran;    /* the flags of its plan, if they were asked for */
     uint64_t harms;  /* the rules that are harm in this run */
     uint32_t harm;   /* index of the first violation that is harm; NONE32: there is none */
     uint32_t lesser; /* the same for half-done work, or else for two holders */
     bool always_false, fails;
 };
 struct cell_run design_replay(const struct design *d, const struct check_cell *cell);
+struct cell_run design_replay_with_flags(const struct design *d, const struct check_cell *cell);
 struct cell_run design_compile(const struct design *d, const struct check_cell *cell); /* no run is played */
 enum finding_kind cell_run_kind(const struct cell_run *x);
 /* The index of a cell's line among the faults of its run; they stand at the end of its text. NONE32: it is no fault. */

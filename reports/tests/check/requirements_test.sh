@@ -142,6 +142,8 @@ deliver() {
         '  complete job' 'may crash a b' "$@"
 }
 deliver 'case today violates effect-once'
+answers "a prediction without a run that does harm excuses nothing" 1
+deliver 'case today violates effect-once' 'before a completes: crash a'
 answers "a predicted failure says why its status is 0" 0
 says 'only `--strict=safe` exits with 1'
 answers "--strict=safe fails a predicted failure" 1 --strict=safe
@@ -151,7 +153,7 @@ says 'ignored     "mail" happens at most once for each key or job'
 check "fuzz cannot look for an ignored rule" 2 fuzz design.fence --find effect-once
 design 'queue q lease 5s' '  job "j"' 'node a b mailer' 'a, b:' '  claim q within 20s as job' '  complete job' \
     'mailer:' '  effect "mail"' 'may pause a up to 1s'
-answers "a side effect without a key does not belong to the jobs of an earlier program" 0 --json
+answers "a side effect without a key does not belong to the jobs of an earlier program" 4 --json
 says '"rule":"no-lost-job"'
 says_not effect-once
 
@@ -193,7 +195,7 @@ says 'complete job, only after the step of line 11'
 
 design 'store out' 'node boss a b' 'may drop' 'always: expect out/a != 2 and out/b != 2' 'boss: send others "go"' \
     'a, b:' '  receive "go"' '  write out/[me] 1'
-answers "a computed key needs no requirement for a node that never writes it" 0
+answers "a computed key needs no requirement for a node that never writes it" 4
 
 design 'table outbox at db' '  row 1 state "new"' '  row 2 state "new"' 'node a b' 'until 10s' \
     'before a effects: pause a' 'may pause a up to 1s' 'a, b:' '  repeat every 5s:' '    transaction db:' \

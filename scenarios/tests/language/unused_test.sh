@@ -98,7 +98,7 @@ write 'store db\nuntil 5s\nb: wait 1s\na:\n  wait 10s\n  write db 1\nalways: exp
 check "a step that first runs after \`until\` leaves the design undecided" 4 check a.fence
 says 'line 8 first runs at 10.000s'
 write 'store db\nuntil 5s\nb: wait 1s\na:\n  let n = 0\n  repeat every 3s:\n    let n = n + 1\n    write db n\nalways: expect db != 3\nmay pause a'
-check "a rule that only \`until\` keeps true" 0 check a.fence
+check "a rule that only \`until\` keeps true" 4 check a.fence
 says 'always, db != 3 (line 11), up to `until`'
 
 # --- nobody leads, and a fault that meets nothing ---
