@@ -8,7 +8,7 @@
 #include "reports/text/line.h"
 #include "reports/text/template.h"
 #include "reports/verdict/diagnosis_words.h"
-#include "reports/verdict/still_due.h"
+#include "reports/verdict/reason.h"
 
 #define GATES_LISTED 4 /* where a case lacks more, those that do not help would bury those that do */
 
@@ -101,7 +101,7 @@ static bool is_listed(const struct explanation *x, const struct gate_fact *g)
 static void tell_no_cure(struct telling *k)
 {
     const struct explanation *x = k->x;
-    const struct text still_due = still_due_text(x->run);
+    const struct text still_due = reason_still_due(x->run);
     if (still_due.n > 0 || still_due.failed) {
         SAY(add(k, NULL), "{}.", still_due);
         return;

@@ -15,7 +15,6 @@
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/problem.h"
 #include "reports/verdict/question_words.h"
-#include "reports/verdict/still_due.h"
 #include "reports/verdict/verdict.h"
 
 #include <stdlib.h>
@@ -583,7 +582,7 @@ void outcome_case(struct text *t, const struct outcome_file *f, const struct run
         reason_text(t, f, r, text_c(&caveat));
     misses_text(t, f, r);
     if (!r->as_expected)
-        add_below(t, f, PHRASE("[note: {}]", still_due_text(r)));
+        add_below(t, f, PHRASE("[note: {}]", reason_still_due(r)));
     asks_text(t, f, r);
     if (dead.n == 0 || f->verbose)
         seeded_text(t, r);

@@ -65,6 +65,9 @@ struct text reason_uncounted(const struct run *r);
 
 /* reason_doubts.c: notes on what makes a verdict say less than it seems to. */
 void reason_add_note(struct reason *out, struct text words); /* takes the words; drops them beyond NOTES_MAX */
+/* A `repeat every` loop need not keep a run going, so a run can end before a poller sees its work. This says so, and
+ * gives the `until` line that helps. It is empty unless a replay with that line meets the `at end` lines. */
+struct text reason_still_due(const struct run *r);
 void reason_note_waiting(struct reason *out, const struct run *r);
 /* Notes the programs that ended with an unhandled error. Unless `all`, only those whose end may explain the failure. */
 void reason_note_dead(struct reason *out, const struct run *r, bool all);

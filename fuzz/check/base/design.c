@@ -170,7 +170,7 @@ static uint64_t hash_case(const struct design *d, bool with_gates)
         return d->case_index + UINT64_C(1); /* it differs from the other cases of its file */
     /* The printed claim is only "holds". It lacks the warnings that the case watches, as in `violates RULE`, and those
      * that it makes harm, as in `holds and RULE`. */
-    uint64_t h = d->c == NULL ? 0 : hash_step(d->c->signs, d->c->required);
+    uint64_t h = d->c == NULL ? 0 : hash_step(hash_step(0, d->c->signs), d->c->required);
     for (const char *line = text; line < text + n; line += strcspn(line, "\n") + 1)
         h = hash_line(d, h, line, with_gates);
     free(text);

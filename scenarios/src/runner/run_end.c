@@ -26,6 +26,12 @@ struct until end_after_long_fault(struct until own, ns length)
     return (struct until){own.horizon + (own.horizon != NS_NEVER ? length : 0), own.lasts_until};
 }
 
+struct until end_after_next_round(const struct run *r, ns period)
+{
+    const ns written = r->c->sim.horizon;
+    return until_at(written != NS_NEVER ? written : round_up(2 * time_sum(r->end_ns, period)), true);
+}
+
 struct until end_beyond_window(ns horizon, ns value) { return until_at(2 * horizon + value, false); }
 
 ns end_after_recovery(ns from, ns more, uint32_t attempt, bool has_keepalive)

@@ -23,8 +23,9 @@ static inline struct until until_of(const struct compiled *c) { return (struct u
 static inline struct until until_at(ns end, bool exactly) { return (struct until){end, exactly ? end : 0}; }
 
 /* Later ends. */
-struct until end_after_late_start(struct until own, ns delay);  /* a worker begins so much later */
-struct until end_after_long_fault(struct until own, ns length); /* the run waits for a fault of this length */
+struct until end_after_late_start(struct until own, ns delay);     /* a worker begins so much later */
+struct until end_after_long_fault(struct until own, ns length);    /* the run waits for a fault of this length */
+struct until end_after_next_round(const struct run *r, ns period); /* for a run that ended while a loop was due */
 struct until end_beyond_window(ns horizon, ns value); /* where a fault with this start or size has shown all harm */
 /* Leaves `more` time to recover, and less in each further attempt. A keepalive rounds it to minutes. */
 ns end_after_recovery(ns from, ns more, uint32_t attempt, bool has_keepalive);
