@@ -199,6 +199,7 @@ bool space_settle_all(struct space *sp)
  * left behind. */
 static ns delay_of(const struct space *sp, const struct schedule *s)
 {
+    const bool has_several_faults = sp->own + schedule_faults(sp, s) > 1;
     ns delay = 0;
     for (const struct step *step = s->row; step < s->row + s->n; step++) {
         const struct fault_plan f = step_fault(sp, *step);
@@ -206,7 +207,7 @@ static ns delay_of(const struct space *sp, const struct schedule *s)
             continue;
         if (fault_table[f.kind].sizes == SIZE_BOTH && f.duration != NS_NEVER)
             delay = time_sum(delay, f.duration);
-        else if (fault_length(&f) != NS_NEVER && (!kind_has(f.kind, KIND_STEPS_WALL) || schedule_faults(sp, s) > 1))
+        else if (fault_length(&f) != NS_NEVER && (!kind_has(f.kind, KIND_STEPS_WALL) || has_several_faults))
             delay = time_sum(delay, fault_length(&f));
     }
     return delay;

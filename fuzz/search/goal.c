@@ -125,7 +125,7 @@ static bool prepare(const struct goal *g, struct space *sp)
         return true;
     if (!space_settle_all(sp))
         return false;
-    sp->has_brief_samples = sp->recovers_from > 0 && !g->harm;
+    sp->has_brief_samples = sp->brief_end.horizon > 0 && !g->harm;
     const bool asks_about_endings = questions_to_ask(g->predicted) >> ASKS_ENDING & 1;
     result_look_for_endings(sp->c.judge, asks_about_endings && !(sp->c.confirmed >> DOUBT_ENDING & 1));
     return true;
