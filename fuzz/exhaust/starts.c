@@ -13,25 +13,35 @@ static bool is_over(const struct explored *out)
     return out->found || out->end == EXPLORE_STOPPED || out->end == EXPLORE_NO_MEMORY;
 }
 
-/* Returns whether every start in this range was judged. Harm that the file's `ignore rule any-start-time` accepts ends
- * its run, so the sweep is repeated for the other rules. */
-static bool sweep_range(struct space *sp, struct explore_options o, uint16_t process, ns least, ns most,
-                        struct explored *out)
+static struct explored sweep(struct space *sp, struct explore_options o, uint16_t process, ns least, ns most,
+                             struct explored *all)
 {
-    bool is_complete = true;
+    struct explored swept;
+    o.start = start_step(sp, process, most);
+    o.least_start = least;
+    explore(sp, &o, &swept);
+    all->schedules += swept.schedules;
+    all->states += swept.states;
+    all->steps += swept.steps;
+    all->whole += swept.whole;
+    all->not_compared += swept.not_compared;
+    if (!swept.found && is_over(&swept))
+        all->end = swept.end;
+    if (!swept.found && swept.rest != EXPLORE_COMPLETE)
+        sp->open_starts |= process_bit(process);
+    if (swept.by_order.rules != 0)
+        sp->assumed_starts |= process_bit(process);
+    return swept;
+}
+
+/* Harm that is due to the order ends its run, so the sweep is repeated for the other rules. */
+static void search_range(struct space *sp, struct explore_options o, uint16_t process, ns least, ns most,
+                         struct explored *out)
+{
     while (least <= most && o.wanted != 0 && !is_over(out)) {
-        struct explored swept;
-        o.start = start_step(sp, process, most);
-        o.least_start = least;
-        explore(sp, &o, &swept);
-        out->schedules += swept.schedules;
-        out->states += swept.states;
-        out->steps += swept.steps;
-        out->whole += swept.whole;
-        out->not_compared += swept.not_compared;
-        if (is_over(&swept))
-            out->end = swept.end;
+        const struct explored swept = sweep(sp, o, process, least, most, out);
         if (swept.found) {
+            out->end = EXPLORE_FOUND;
             out->found = true;
             out->schedule = swept.schedule;
             out->culprit = swept.culprit;
@@ -39,29 +49,35 @@ static bool sweep_range(struct space *sp, struct explore_options o, uint16_t pro
             out->bound = 0;
             out->proved = NONE32;
         }
-        is_complete &= swept.rest == EXPLORE_COMPLETE;
         if (swept.by_order.rules == 0)
-            break;
+            return;
         o.wanted &= ~swept.by_order.rules;
     }
-    return is_complete;
 }
 
-/* Starts up to LAG_MAX after the written one only decide ties. A periodic node has no use for an earlier start. */
-static bool sweep_worker(struct space *sp, const struct explore_options *o, uint16_t process, struct explored *out)
+/* Starts up to LAG_MAX after the written one only decide ties. A periodic node has no use for an earlier start, nor for
+ * a later one if its first period has harm already. */
+static void search_worker(struct space *sp, const struct explore_options *o, uint16_t process, struct explored *out)
 {
-    const ns written = written_start(&sp->c.sim, process);
-    const bool is_periodic = period_among_periodic(&sp->c, process) > 0;
-    if (is_periodic && sp->c.confirmed >> DOUBT_TOGETHER & 1)
-        return true;
-    const bool has_later = sweep_range(sp, *o, process, written + LAG_MAX + 1, time_sum(written, sp->start_bound), out);
-    const bool has_earlier = is_periodic || sweep_range(sp, *o, process, 1, written - 1, out);
-    return has_later && has_earlier;
+    const ns written = written_start(&sp->c.sim, process), period = period_among_periodic(&sp->c, process);
+    if (period > 0) {
+        if (sp->c.confirmed >> DOUBT_TOGETHER & 1)
+            return;
+        const struct explored first = sweep(sp, *o, process, written + LAG_MAX + 1, written + LAG_MAX + period, out);
+        if (first.found || first.by_order.rules != 0) {
+            sp->assumed_starts |= process_bit(process);
+            return;
+        }
+    }
+    search_range(sp, *o, process, written + LAG_MAX + 1 + period, time_sum(written, sp->start_bound), out);
+    if (period == 0)
+        search_range(sp, *o, process, 1, written - 1, out);
 }
 
-uint64_t explore_starts(struct space *sp, const struct explore_options *o, struct explored *out)
+void explore_starts(struct space *sp, const struct explore_options *o, struct explored *out)
 {
-    const rule_set counted_before = sp->only_if_harm;
+    const rule_set only_if_harm = sp->only_if_harm;
+    const bool passes_over_order = sp->passes_over_order;
     const rule_set harms = o->wanted & threshold_rules(&sp->c, THRESHOLD_HARM) & ~RULE_BIT(INV_LINEARIZABLE);
     const struct explore_options each = {.wanted = harms | (o->wanted & (RUN_QUESTIONS | WHOLE_WORK_WANTED)),
                                          .memory = o->memory,
@@ -70,12 +86,13 @@ uint64_t explore_starts(struct space *sp, const struct explore_options *o, struc
                                          .plain = o->plain,
                                          .tick = o->tick,
                                          .context = o->context};
-    uint64_t unfinished = 0;
-    space_count_only_harm(sp, counted_before | harms);
+    space_count_only_harm(sp, only_if_harm | harms);
+    sp->has_swept_starts = sp->passes_over_order = true;
     for (uint16_t process = 0; process < (uint16_t)sp->c.sim.n_processes && !is_over(out); process++)
-        if (start_needs_sweep(sp, process) && !sweep_worker(sp, &each, process, out))
-            unfinished |= process_bit(process);
-    if (!out->found)
-        space_count_only_harm(sp, counted_before);
-    return unfinished;
+        if (start_needs_sweep(sp, process))
+            search_worker(sp, &each, process, out);
+    if (out->found)
+        return;
+    sp->passes_over_order = passes_over_order;
+    space_count_only_harm(sp, only_if_harm);
 }

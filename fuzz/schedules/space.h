@@ -135,6 +135,7 @@ struct space {
     uint64_t tied;            /* a process_bit() for each node whose ties `exhaust` saw go one way only */
     bool has_swept_starts;    /* `exhaust` has tried the start times: see fuzz/exhaust/starts.h */
     uint64_t open_starts;     /* if so: a process_bit() for each worker of which it has not tried all */
+    uint64_t assumed_starts;  /* and for each whose late start does harm, but only by the order of the workers */
     bool lacks_cuts;          /* the links between its many nodes in C would overfill the menu; partitions stay */
     bool lacks_menu;          /* see space_new_for_replays() */
     rule_set broken_by_phase; /* the rule that phases have broken without a fault; 0: none is known */

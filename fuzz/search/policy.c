@@ -427,10 +427,8 @@ void policy_search(struct case_search *k)
 static void explore_with_starts(struct space *sp, const struct explore_options *o, struct explored *out)
 {
     explore(sp, o, out);
-    if (out->found || out->end == EXPLORE_STOPPED || out->end == EXPLORE_NO_MEMORY)
-        return;
-    sp->open_starts |= explore_starts(sp, o, out);
-    sp->has_swept_starts = true;
+    if (!out->found && out->end != EXPLORE_STOPPED && out->end != EXPLORE_NO_MEMORY)
+        explore_starts(sp, o, out);
 }
 
 /* A preferred rule comes before any other. If no harm is proved, a schedule that may do harm is the finding. */

@@ -124,8 +124,7 @@ void target_note_questions(struct target *t, rule_set questions)
 enum case_standing standing_of_search(const struct caveats *not_judged)
 {
     const caveat_set questions = CAVEAT_BIT(CAVEAT_HALF_DONE) | CAVEAT_BIT(CAVEAT_ENDING);
-    return standing_of((struct case_facts){.has_harm = caveats_count(not_judged, CAVEAT_BIT(CAVEAT_UNCOUNTED_HARM)) > 0,
-                                           .fails_anyway = caveats_count(not_judged, CAVEAT_BIT(CAVEAT_FALSE_LINE)) > 0,
+    return standing_of((struct case_facts){.fails_anyway = caveats_count(not_judged, CAVEAT_BIT(CAVEAT_FALSE_LINE)) > 0,
                                            .has_question = caveats_count(not_judged, questions) > 0,
                                            .is_unjudged = caveats_count(not_judged, ~questions) > 0});
 }

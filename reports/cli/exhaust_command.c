@@ -171,6 +171,12 @@ static void answer_limits_of_complete(const struct exhausted *e)
         answer_add(ANSWER_NOT_TRIED, name,
                    PHRASE("faults with other start times than the file's own[?, and other link delays]",
                           sp->c.model.n_replicas > 0));
+    for (uint32_t i = 0; i < sp->c.sim.n_processes && !(sp->c.confirmed >> DOUBT_TOGETHER & 1); i++)
+        if (sp->assumed_starts & process_bit(i))
+            answer_add(ANSWER_NOTE, name,
+                       PHRASE("if {:name} starts at another time, a run does harm. The file may mean its order, so "
+                              "`{fencepost} check` asks about that",
+                              &sp->c.sim, sp->c.sim.processes[i].name));
     if (sp->at_most < e->o->look.faults)
         answer_add(ANSWER_NOT_TRIED, name, PHRASE("more than {#fault|faults} in a run (by `at most`)", sp->at_most));
 }

@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "fuzz/schedules/order.h"
 #include "model/judge/rule.h"
 #include "reports/text/json.h"
 #include "reports/text/template.h"
@@ -348,6 +349,18 @@ static struct text stated_words(const struct finding_told *f)
                   judged_rule_name(c, lowest_bit(broken)));
 }
 
+/* Between workers that are no rivals, the file may mean its order. This plays further runs. */
+static void add_order_advice(struct text *t, const struct finding_told *f)
+{
+    bool is_due_to_order = false;
+    if (!schedule_moves_start(f->target->sp, &f->z->schedule))
+        return;
+    t->failed |= !starts_blame_order(f->player, &f->z->schedule, &is_due_to_order) ||
+                 !player_play(f->player, &f->z->schedule);
+    SAY(t, "[?If the workers always start when the file says, add the line `ignore rule {}`.\n]", is_due_to_order,
+        doubt_rule_name[DOUBT_TOGETHER]);
+}
+
 /* The player has just played it. */
 static void add_notes(struct text *t, const struct finding_told *f)
 {
@@ -367,6 +380,7 @@ static void add_notes(struct text *t, const struct finding_told *f)
             invariant_table[f->z->culprit.invariant].holds_when); /* no damage shows what is wrong */
     add_endless(t, f);
     add_size(t, f);
+    add_order_advice(t, f);
     if (is_harmless(f) && (f->o->look.find == 0 || f->has_harm_beside))
         SAY(t, "[?No harm was found in {:grouped} further schedules. ]To search only for harm, use `--find harm`.\n",
             f->looked_on > 0 && !f->has_harm_beside, f->looked_on);
