@@ -217,15 +217,25 @@ struct text ending_text(const struct model_plan *p, const struct other_ending *e
     return t;
 }
 
-/* It is about keys and cells only. */
+/* Empty for a job, a row, or a side effect with a key. */
+static struct text entry_condition(const struct model_plan *p, const struct result_entry *e)
+{
+    if (e->place.kind == PLACE_EFFECT && e->place.tag == TAG_NONE && e->value.v > 0)
+        return PHRASE("effect {:quoted} [?once|{} times]", p->sim->names->text[e->place.index], e->value.v == 1,
+                      e->value.v);
+    if (is_count_of_rows(e->place))
+        return PHRASE("(count {}) = {}", result_place_text(p, e->place), e->value.v);
+    return equality_condition(p, e->place, e->value);
+}
+
 static struct text condition_against(const struct model_plan *p, const struct result *calm,
                                      const struct other_ending *ending)
 {
     struct text all = {0};
     bool differs = false;
     for (const struct result_entry *e = ending->entry; e < ending->entry + ending->n; e++) {
-        const struct text one = equality_condition(p, e->place, e->value);
-        differs |= one.n > 0 && values_differ(e->value, result_value(calm, e->place));
+        const struct text one = entry_condition(p, e);
+        differs |= one.n > 0 && values_differ(e->value, or_zero(e->place, result_value(calm, e->place)));
         SAY(&all, "[[? and ]{}]", all.n > 0, one);
     }
     return PHRASE("[?not ({})]", differs, all);

@@ -54,7 +54,9 @@ bool example_raises_doubt(const struct design *d, const struct check_cell *examp
     const bool is_harmless = cell_is_harmless(cell_run_kind(&x));
     if (is_harmless && doubt == DOUBT_ENDING && x.r->judge != NULL)
         result_add_ending(x.r->judge, x.r->sim, d->c->sim.names, &(struct endings){0});
-    const bool raises = is_harmless && is_raised(doubt, &x.r->model, x.r->judge, &x.r->excused);
+    /* Only a search excuses a missed deadline, so a replay shows it as a violation. */
+    const bool misses_deadline = doubt == DOUBT_EXCUSED && x.harms & RULES_OF_FILE;
+    const bool raises = misses_deadline || (is_harmless && is_raised(doubt, &x.r->model, x.r->judge, &x.r->excused));
     cell_run_free(&x);
     return raises;
 }
