@@ -23,8 +23,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define VERSION "0.3"
-#define VERSION_DAY "January 4, 2027"
+#define VERSION "0.4"
+#define VERSION_DAY "January 8, 2027"
 
 /* The playground never runs these commands, and its page has a limit on its size. */
 #ifdef __wasi__
@@ -581,7 +581,8 @@ static const struct option_word options_table[] = {
     {"--merge", 0, NULL, "join the result files of --shard, in any order", ON_FUZZ, FLAG(look.merge),
      .traits = MERGE_TOO},
     {"--find", 0, "RULE",
-     "look only for this rule (repeatable). `--find harm` passes what does no harm, as `check` does, and is the form "
+     "look for this rule, and for harm (repeatable). `--find harm` passes what does no harm, as `check` does, and is "
+     "the form "
      "for CI",
      ON_FUZZ | ON_EXHAUST | ON_SHRINK, FIND_ACTION},
     {"--find", 0, "RULE", "count this warning as a failure too (repeatable)", ON_GATES, FIND_ACTION},
@@ -768,7 +769,7 @@ static void help_status(struct text *t, unsigned bit)
     if (bit & (ON_RUN | ON_TELLING | ON_REPORT))
         SAY(t, "  4  [?a question is open, or|with --real:] something could not be judged\n", bit == ON_RUN);
     if (bit & (ON_LOOKING | ON_CHECK))
-        text_add(t, "  4  undecided: the search is incomplete, or something was not judged\n"
+        text_add(t, "  4  undecided: a question is open, the search is incomplete, or something was not judged\n"
                     "If a signal interrupts it, it prints its results so far and ends by that signal.\n");
 }
 

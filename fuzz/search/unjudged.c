@@ -123,8 +123,7 @@ void target_note_questions(struct target *t, rule_set questions)
 
 enum case_standing standing_of_search(const struct caveats *not_judged)
 {
-    const caveat_set questions = CAVEAT_BIT(CAVEAT_HALF_DONE) | CAVEAT_BIT(CAVEAT_ENDING);
     return standing_of((struct case_facts){.fails_anyway = caveats_count(not_judged, CAVEAT_BIT(CAVEAT_FALSE_LINE)) > 0,
-                                           .has_question = caveats_count(not_judged, questions) > 0,
-                                           .is_unjudged = caveats_count(not_judged, ~questions) > 0});
+                                           .has_question = caveats_count(not_judged, QUESTION_CAVEATS) > 0,
+                                           .is_unjudged = caveats_count(not_judged, ~QUESTION_CAVEATS) > 0});
 }

@@ -143,18 +143,9 @@ void checked_requirements_json(struct text *t, const struct design *d)
     text_char(t, ']');
 }
 
-static void json_one_answer(struct text *t, const char *key, struct answer_words *a)
-{
-    json_open(t, key, '{');
-    JSON_FIELDS(t, "text", &a->words, "line", a->line.n > 0 ? text_c(&a->line) : NULL);
-    text_char(t, '}');
-}
-
 static void json_question(struct text *t, const struct design *d, struct question *q)
 {
-    JSON_BEGIN(t, "text", &q->words.asks, "why", &q->words.ending);
-    json_one_answer(t, "forbid", &q->words.no);
-    json_one_answer(t, "accept", &q->words.yes);
+    question_json_begin(t, &q->words);
     if (q->has_run && q->run.own_faults)
         JSON_FIELDS(t, "case", scenario_case_name(d->written, q->run.own_case));
     if (q->has_run) {

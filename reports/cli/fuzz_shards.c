@@ -87,6 +87,9 @@ static int say_shards(const struct options *o, const struct shards *all)
                    PHRASE("[?{#further schedule|further schedules} did not finish]", endless > 0, endless));
         if (shard_fails(r))
             answer_add(ANSWER_NEXT, r->case_name, shrink_advice(o, r));
+        else if (o->look.merge && caveats_count(&r->not_judged, QUESTION_CAVEATS) > 0)
+            answer_add(ANSWER_NEXT, r->case_name,
+                       PHRASE("Next: `{fencepost} fuzz` of the scenario shows each question, and how to answer it.\n"));
         status = shard_fails(r) ? STATUS_FAILED : status;
     }
     answer_take(&t, o->verbose);

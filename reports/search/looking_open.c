@@ -109,10 +109,13 @@ static void add_questions(struct text *t, const struct case_search *k, const str
         json_open(t, "questions", '[');
     for (uint32_t i = 0; i < k->n_asked; i++) {
         struct shown_question q = show_question(&k->target, o, &k->asked[i]);
-        if (json)
-            question_json(t, &q.words, q.command.n > 0 ? text_c(&q.command) : NULL);
-        else
+        if (json) {
+            question_json_begin(t, &q.words);
+            JSON_FIELDS(t, "command", q.command.n > 0 ? text_c(&q.command) : NULL);
+            text_char(t, '}');
+        } else {
             add_question_text(&words, k, i, &q);
+        }
         text_done(t, &q.faults);
         text_done(t, &q.command);
         question_words_free(&q.words);

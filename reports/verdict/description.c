@@ -124,8 +124,8 @@ void description_fields(struct text *t, const struct outcome_file *f, const stru
     if (outcome_question(f, r) != NONE32) {
         struct question_words q = run_question(r, outcome_question(f, r));
         json_open(t, "questions", '[');
-        question_json(t, &q, NULL);
-        text_char(t, ']');
+        question_json_begin(t, &q);
+        text_add(t, "}]");
         question_words_free(&q);
     }
     const struct sim_tally *tally = sim_tally(r->sim);

@@ -259,9 +259,16 @@ struct question_words run_question(const struct run *r, uint32_t question)
     return ending_question(judged->c, judged->judge, judged->result.ending);
 }
 
-void question_json(struct text *t, struct question_words *q, const char *command)
+static void answer_json(struct text *t, const char *key, struct answer_words *a)
 {
-    JSON_BEGIN(t, "question", &q->asks, "ending", &q->ending, "command", command);
-    JSON_FIELDS(t, "if_no", &q->no.line, "if_yes", &q->yes.line);
+    json_open(t, key, '{');
+    JSON_FIELDS(t, "text", &a->words, "line", a->line.n > 0 ? text_c(&a->line) : NULL);
     text_char(t, '}');
+}
+
+void question_json_begin(struct text *t, struct question_words *q)
+{
+    JSON_BEGIN(t, "text", &q->asks, "why", &q->ending);
+    answer_json(t, "forbid", &q->no);
+    answer_json(t, "accept", &q->yes);
 }

@@ -38,8 +38,7 @@ struct question_words ending_question(const struct compiled *c, const struct res
 /* Either of those two, for a run whose judgement raises it. question: ASKS_x. */
 struct run;
 struct question_words run_question(const struct run *r, uint32_t question);
-/* An object of a JSON array. command: one that replays its run, or NULL. */
-void question_json(struct text *t, struct question_words *q, const char *command);
+void question_json_begin(struct text *t, struct question_words *q); /* an object, which the caller closes */
 /* Both answers as whole lines, each after `indent`, for text_wrap(). */
 struct text question_answers(const struct question_words *q, const char *indent);
 
