@@ -4,7 +4,7 @@
 #   PART=plain       the default, about as long as the build: unit tests, the library, and the program from outside
 #   PART=slow        each SLOW_TEST, each *_test.sh with a line "# Slow: why." or "# Nightly: why.", and each story
 #                    with "#> slow" or "#> nightly"
-#   PART=sanitized   the unit tests and the library under sanitizers
+#   PART=sanitized   the unit tests, the library and generated designs under sanitizers
 #   PART=all         these three
 #   PART=quick       make check
 #
@@ -61,6 +61,9 @@ run_job() {
     twice) step "the library twice, byte for byte" twice ;;
     asan-library) step "the library, sanitized" "$asan/fencepost" run scenarios ;;
     asan-outputs) step "digests, pages, exports and findings, sanitized" sanitized_outputs ;;
+    asan-generated)
+        step "generated designs, sanitized" wrapped FENCEPOST="$asan/fencepost" sh fuzz/tests/generated/sanitized.sh
+        ;;
     asan-drivers) step "fuzz drivers over their first inputs" drivers "$asan" ;;
     drivers) step "fuzz drivers over their first inputs" drivers "$BUILD" ;;
     *) step "$1" wrapped FENCEPOST="$fencepost" sh "$1" ;;
@@ -123,7 +126,7 @@ list_quick() {
 list_sanitized() {
     [ -n "$sanitizer" ] || { echo drivers && return; }
     tests '*_test.c' | rooms asan
-    printf '%s\n' asan-library asan-outputs
+    printf '%s\n' asan-library asan-outputs asan-generated
     if [ -n "${FENCEPOST_SHALLOW:-}" ]; then echo drivers; else echo asan-drivers; fi
 }
 

@@ -120,6 +120,7 @@ static const char *own_title(uint32_t kind)
     switch (kind) {
     case FAULT_SUSPEND: return "a machine is suspended";
     case FAULT_DEPLOY: return "a node is deployed";
+    case FAULT_RESTORE: return "a server is restored from a backup";
     case FAULT_DISK_HANG: return "a disk hangs";
     case FAULT_DISK_SLOW: return "a disk is slow";
     default: return NULL;

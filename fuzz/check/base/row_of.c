@@ -71,6 +71,10 @@ enum row row_of(const struct space *sp, uint32_t offer)
 
 enum row row_of_written(const struct model_plan *p, const struct fault_plan *f)
 {
+    if (f->kind == FAULT_HEAL)
+        return ROW_NONE;
+    if (f->kind == FAULT_RESTORE) /* no search tries it; the server loses what came after the backup */
+        return ROW_DISK_LOST;
     const bool cuts = fault_hits(f, HITS_LINKS);
     return row_of_fault(p, f, f->a.n > 0 && !cuts ? p->sim->ids[f->a.first] : NONE16, cuts && cuts_primary_off(p, f));
 }

@@ -9,6 +9,7 @@ import tempfile
 from pathlib import Path
 from typing import Callable, NamedTuple
 
+import faults
 import late_harm
 import small_jobs
 import unlike_nodes
@@ -29,6 +30,9 @@ FAMILIES = {
     "small": Family(lambda seed: random_design(seed, SMALL), 40),
     "unlike-nodes": Family(unlike_nodes.design, unlike_nodes.PATTERNS, has_planted_harm=True),
     "late-harm": Family(late_harm.design, late_harm.PATTERNS, has_planted_harm=True),
+    "probe": Family(faults.probe, faults.FORMS, has_planted_harm=True),
+    "cut-short": Family(faults.cut_short, len(faults.CUT_SHORT), has_planted_harm=True),
+    "faulty": Family(faults.faulty, 40),
     "small-jobs": Family(small_jobs.design, len(small_jobs.PATTERNS)),
 }
 

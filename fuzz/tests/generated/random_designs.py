@@ -29,6 +29,9 @@ NATURAL = Size("natural", workers=[1, 2, 2, 2, 3, 4], steps=[3, 5, 8, 12, 16, 22
 # Small enough that a search without shortcuts can finish.
 SMALL = Size("small", workers=[1, 2, 2, 2, 2, 2, 3], steps=[2, 3, 3, 4, 5, 6, 8], leases=[3, 4, 6],
              ends=[12, 15, 20], may_lines=[1], tolerance=0.1, features={"side-thread": 0.15, "protocols": 0.15})
+# Small enough for a search with two faults. faults.py adds its faults.
+TINY = Size("tiny", workers=[1, 1, 2, 2], steps=[1, 1, 2, 3, 5], leases=[3, 4], ends=[12], may_lines=[0],
+            tolerance=0.1, features={"side-thread": 0.1, "protocols": 0.15})
 
 # How often a design has each feature. The makers of steps and shapes name those that they need.
 FEATURES = {
