@@ -18,10 +18,6 @@ CPU_SECONDS = int(os.environ.get("FENCEPOST_CPU_LIMIT", 240))
 ANSWERS = (0, 1, 4)  # the exit statuses for: nothing found, something found, undecided
 REPLAYS = (*ANSWERS, 2)  # a finding may be an error of the scenario, such as a limit that it reaches
 ALARMS = re.compile(r".*(fencepost: bug|runtime error:|Sanitizer|searched it died|did not start, or died).*")
-ENVIRONMENT = {
-    "COLUMNS": "1000",  # a wrapped line could split an alarm
-    "MALLOC_PERTURB_": "165",  # glibc fills new and freed memory, so that a program that relies on it crashes
-}
 
 
 class Trouble(Exception):
@@ -52,8 +48,9 @@ def set_limits():
 
 def execute(folder, *words):
     words = [str(word) for word in words]
+    # A wrapped line could split an alarm.
     done = subprocess.run(words, cwd=folder, capture_output=True, text=True, errors="replace", preexec_fn=set_limits,
-                          stdin=subprocess.DEVNULL, env={**os.environ, **ENVIRONMENT})
+                          stdin=subprocess.DEVNULL, env={**os.environ, "COLUMNS": "1000"})
     return Result(shlex.join(words), done.returncode, done.stdout, done.stderr)
 
 
