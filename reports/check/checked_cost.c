@@ -231,8 +231,9 @@ struct text checked_cost(const struct checked *k)
 {
     enum row row;
     const struct design *d = first_out_of_work(k, &row);
-    if (d == NULL && k->o->verbose && checked_verdict(k).kind == DESIGN_NO_HARM_FOUND)
-        d = &k->design[k->shown];
+    const struct design *shown = &k->design[k->shown];
+    if (d == NULL && k->o->verbose && reduced_rows(shown) != 0 && design_worst(shown) < CELL_UNDECIDED)
+        d = shown;
     if (d == NULL)
         return (struct text){0};
     const struct loop loop = busiest_loop(d);
@@ -298,7 +299,7 @@ struct text checked_reduction(const struct checked *k, const struct design *d)
 struct text checked_way_to_proof(const struct checked *k)
 {
     const struct design *d = &k->design[k->shown];
-    if (reduced_rows(d) == 0 || checked_verdict(k).kind != DESIGN_NO_HARM_FOUND)
+    if (reduced_rows(d) == 0 || design_worst(d) >= CELL_HALF_DONE)
         return (struct text){0};
     if (d->work_for_proof == 0)
         return PHRASE("the proof ended because {}; let it run longer", k->stopped != NULL ? k->stopped : "it failed");

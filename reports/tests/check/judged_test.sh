@@ -46,7 +46,7 @@ two_orders() {
 two_orders '      break'
 { sed '/may/d; /"ack"/d' design.fence && echo 'may duplicate'; } >repeated.fence
 check "at least once does not judge a second order" 4 check repeated.fence
-says 'UNDECIDED, one question: does it matter whether "ship" happens every time'
+says 'UNDECIDED, 2 questions: does it matter whether "ship" happens every time'
 says 'expect effect "ship" at least 2 times'
 two_orders "$(printf '%s\n' '      receive "ack" within 5s as a' '      on timeout: continue' '      if a.id = id: break')"
 echo 'at end: expect effect "ship" 2 times' >>design.fence
