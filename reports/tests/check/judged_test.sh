@@ -64,12 +64,12 @@ last_of_many() { # ROUNDS of two writes to row a, and the last line of the progr
         'at end: expect runs/a.done != none' 'may pause' 'at most 1 faults'
 }
 last_of_many 20 '  update runs/b set done began'
-answers "a write that nothing judges is found after 40 others" 0
+answers "a write that nothing judges is found after 40 others" 4
 says 'runs.done is written every time'
 last_of_many 20 ''
 answers "40 writes of which none can be missed are judged" 0 --strict=safe
 last_of_many 501 ''
-answers "writes that are too many to try do not count as judged" 0
+answers "writes that are too many to try do not count as judged" 4
 says 'runs.done is written every time'
 
 # --- tables whose keys differ from run to run
@@ -102,7 +102,7 @@ linked() { # the key of the second row
         'b:' '  acquire l' '  release l' 'may pause a up to 1s'
 }
 linked '[g.token]'
-answers "the answer says that a key which may link two tables is not compared" 0
+answers "the answer says that a key which may link two tables is not compared" 4
 says 'which rows of `log` and `pay` share a key'
 linked ann
 answers "but not if only one table has such keys" 0
@@ -132,7 +132,7 @@ answers "also in JSON" 0 --json
 says '"overdue_lines":[1109]'
 after_comments 'lock l redis-nx ttl 30s' 'store db n 0' 'node a b c d' 'a, b, c, d:' '  acquire l' '  read db/n as n' \
     '  work 5s' '  write db/n n + 1 if unchanged' '  release l' 'may pause'
-answers "the advice names a busy loop far down" 0 --work 1% -v
+answers "the advice names a busy loop far down" 4 --work 1% -v
 says 'Most events come from line 1106,'
 
 # --- counters
@@ -165,13 +165,13 @@ says 'BROKEN from 3m10s'
 # --- links
 
 like equal-links-failover '' 'may pause db.1' 'at most 1 faults' 'net db.1 - db.2 delay 1ms' 'net db.1 - db.3 delay 1ms'
-answers "links that the file names keep their delay" 0
+answers "links that the file names keep their delay" 4
 
 # --- two leaders
 
 like uncompared-two-leaders-for-ever '/^store disk1/d; s/disk1/disk2/' 'case today with store-token' \
     'may cut main - spare'
-answers "an old leader whose writes are refused does no work" 0
+answers "an old leader whose writes are refused does no work" 4
 like uncompared-two-leaders-for-ever '/^store/d; s/write disk.\/owner me/work 1s/' 'may cut main - spare'
 answers "two leaders without data do harm too" 1
 says 'two leaders that both go on working'
