@@ -336,6 +336,8 @@ static uint32_t run_statement(struct script *x, const struct instr *k)
     }
     if (error != NO_ERROR)
         empty_variables_of(m, x->client, k);
+    else if (m->p->roles != NULL && m->p->ran != NULL)
+        m->p->ran[k - m->p->code] |= RAN_DONE;
     return error;
 }
 
