@@ -26,7 +26,7 @@ for file in "$tree"/scenarios/start/*.fence; do
                 'after app-2 releases account/bob: crash app-1 for 2s' \
                 'before account/bob expires app-1 #2: crash app-2 for 5s'; } >waits.fence
         check "a transfer that waits for a row at the end, and will be refused, is no wrong result" 0 \
-            run --json --strict --case cured waits.fence
+            run --json --case cured waits.fence
     fi
     check "several faults do no harm to the cure of $kind" 0 fuzz --find harm -n $schedules -j 1 --case "$(last_case "$file")" "$file"
     samples || check "a plain search finds nothing in $kind" 0 fuzz -j 1 "$file"

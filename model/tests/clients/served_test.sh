@@ -101,9 +101,9 @@ if [ "$(grep 'w1 sends.*"write"' out | sed 's/.*id=//' | uniq -c | awk '{ print 
 with 'at 0s: crash db'
 check "a served name stands for its servers, and one that never answers does not pass" 4 fuzz a.fence -n 50
 says 'never answered `acquire`'
-check "nor does its run" 4 run --strict a.fence
+check "nor does its run" 4 run a.fence
 with 'at 0s: partition l | w1 w2'
-check "that holds for machines too" 4 run --strict a.fence
+check "that holds for machines too" 4 run a.fence
 
 # The server takes two writes, and applies the second last. Their answers leave in the other order.
 cat >order.fence <<'END'
@@ -190,18 +190,18 @@ END
 check "a refused write excuses no other" 1 run --json a.fence
 says '"invariant":"no-stale-write"'
 sed 's/ version my[^ ]*$//' base.fence >a.fence
-check "no-lost-ack needs versions" 4 fuzz --strict --json --find no-lost-ack -n 20 a.fence
+check "no-lost-ack needs versions" 4 fuzz --json --find no-lost-ack -n 20 a.fence
 says '"kind":"served","name":"no-lost-ack"'
-check "and is judged with them" 0 fuzz --strict --find no-lost-ack --find progress -n 20 base.fence
+check "and is judged with them" 0 fuzz --find no-lost-ack --find progress -n 20 base.fence
 for rule in no-early-regrant owner-releases owner-extends no-lock-forever right-result whole-work; do
-    check "a search does not pass $rule, which replies do not show" 4 fuzz --strict --json --find $rule -n 20 base.fence
+    check "a search does not pass $rule, which replies do not show" 4 fuzz --json --find $rule -n 20 base.fence
     says "\"kind\":\"served\",\"name\":\"$rule\""
 done
 with 'case c holds and no-lock-forever'
-check "nor does a run whose case names such a rule" 4 run --strict a.fence
-check "nor its search" 4 fuzz --strict -n 20 a.fence
+check "nor does a run whose case names such a rule" 4 run a.fence
+check "nor its search" 4 fuzz -n 20 a.fence
 sed 's/^lock l .*/lock l central ttl 600ms/' a.fence >b.fence
-check "a built-in lock beside a served store is judged" 0 run --strict b.fence
+check "a built-in lock beside a served store is judged" 0 run b.fence
 
 sed 's/^lock l .*/& token none/; s/ token my.granted//; s/my.granted + counts/m.id * counts/; /fence db/d; /my.highest/d
     /param fences/d; s/work 300ms/work 900ms/' base.fence >a.fence

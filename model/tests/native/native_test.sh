@@ -155,7 +155,7 @@ probe FILLS_JOURNAL 'may crash' 'limit journal 1'
 check "a full journal ends only its own run" 0 fuzz s.fence -n 300
 says 'schedules that stopped early'
 says 'limit journal N'
-check "and is not judged" 4 fuzz s.fence -n 300 --strict
+check "and is not judged" 4 fuzz s.fence -n 300
 probe FILLS_DISK 'every 200ms: crash a for 1ms' 'limit mailbox 9'
 check "a node with a full disk restarts often" 0 run s.fence
 holds_not err 'changes nothing'

@@ -43,7 +43,7 @@ pair "$hard" 'until 20s' 'at 5500ms: crash main'
 check "a crashed node is not active" 0 run s.fence
 
 pair 'always within 3s' 'until 80s' 'at 5500ms: cut main -> spare for 59s' 'may crash spare up to 1s'
-check "run names an excused line" 0 run --strict s.fence
+check "run names an excused line" 0 run s.fence
 says 'line 3 was false for 57.000s'
 check "check does so for the file's own faults" 0 check -j 1 --json s.fence
 says '"overdue_lines":[3]'

@@ -222,6 +222,6 @@ times_said '"faults":\["[^"]*pause[^"]*"\]' 1
 
 printf '%s\n' 'fencepost 2' 'node a b' 'a:' '  let n = 0' '  repeat 40:' '    let n = n + 1' '    lead term n' '    wait 1s' '    resign' \
     'b:' '  wait 1m' '  lead term 2' >a.fence
-check "a term that the rule has forgotten does not pass" 4 run --strict a.fence
+check "a term that the rule has forgotten does not pass" 4 run a.fence
 says 'older than the last 32'
 conclude

@@ -226,7 +226,7 @@ leases() {
         echo "$cases" | tr ';' '\n'
         printf '%s\n' 'lock vip central ttl 10s' 'store db' 'node w' 'w:' '  acquire vip' "$@" '  write db 1'
     } >lease.fence
-    check "$title" 0 run --strict lease.fence
+    check "$title" 0 run lease.fence
 }
 idle="warning: this 'check' lets an expired lease pass"
 leases "'check' without lease-check" 'fencepost 2;case a;case b' '  check vip'
@@ -261,7 +261,7 @@ silent
 leases "'on lease-lost' with another error" 'fencepost 2;case a' '  write db 2' '  on lease-lost, timeout: stop'
 silent
 printf '%s\n' 'fencepost 2' 'lock vip etcd' 'node w' 'w:' "$lost" '  acquire vip' '  keep vip' '  work 1s' >wide.fence
-check "'on lease-lost' for a whole program, with a protocol" 0 run --strict wide.fence
+check "'on lease-lost' for a whole program, with a protocol" 0 run wide.fence
 complains "wide.fence:5:3: $dead"
 
 runs "'every' whose period ends with the run" 0 'a: wait 3m' 'every 2m..5m: pause a for 1s' 'until 2m'

@@ -38,25 +38,28 @@ watch='db.2:
 
 for fault in 'at 1s: crash db.1' 'at 3s: crash db.1' 'at 1s: pause db.1' 'at 1s: cut db.1 - sets'; do
     with notes.fence "$fault"
-    check "the steps that are left are excused ($fault)" 0 run more.fence --strict
+    check "the steps that are left are excused ($fault)" 0 run more.fence
 done
 with notes.fence "$watch" 'at 1s: crash db.1'
-check "also after a failover" 0 run more.fence --strict
+check "also after a failover" 0 run more.fence
 with notes.fence 'after w inserts log/1: crash w' 'at 1s: crash db.1'
-check "also beside a worker that has stopped part way" 0 run more.fence --strict
+check "also beside a worker that has stopped part way, which is only a question" 4 run more.fence
+says 'the work is half done: sets/h.size ends as 1, not 5'
 with notes.fence 'may crash db.1'
-check "a search for harm agrees" 0 exhaust more.fence --find harm --faults 1 -j 1
+check "a search for harm agrees" 4 exhaust more.fence --find harm --faults 1 -j 1
+says 'sets/h.size ends as 1, not 5'
+says 'no schedule with at most 1 fault does harm'
 
 sed_lines 's/^  retry every 1s: \(.*\)/  \1\n  on failure: go on/' notes.fence >once.fence
 with once.fence 'at 1s: cut db.1 - sets for 10s'
-check "a program that is alive must do its steps" 1 run more.fence --strict
+check "a program that is alive must do its steps" 1 run more.fence
 says 'sets/g.size ends as 1, not 2'
 with notes.fence "$watch" '  update sets/g set size 2 where size = 0' '  on refused: go on' 'at 1s: crash db.1'
-check "a step that the new primary should have taken over is not excused" 1 run more.fence --strict
+check "a step that the new primary should have taken over is not excused" 1 run more.fence
 says 'a wrong result'
 sed_lines 's/^  update sets.h.*/  retry every 1s: update sets\/h set size size + 1/' notes.fence >adds.fence
 with adds.fence 'before w updates sets/h: drop sets -> w' 'at 1s: crash db.1'
-check "the loss of a replica hides no other difference" 1 run more.fence --strict
+check "the loss of a replica hides no other difference" 1 run more.fence
 says 'sets/h.size ends as 3, not 2'
 
 with notes.fence "$watch" 'at 0s: cut db.1 -> db.2 for 2s' 'at 1s: crash db.1'

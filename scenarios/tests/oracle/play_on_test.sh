@@ -37,7 +37,7 @@ for reader in 'now db' 'wall w'; do
     check "work that waits for a clock that was set back is not missing ($reader)" 0 \
         run pay.fence --only "at 2s: wall ${reader#* } jumps -20m"
     says_not 'the result'
-    check "harm that waits for such a clock is found ($reader)" 0 run pay.fence --only "at 2s: wall ${reader#* } jumps -1h"
+    check "harm that waits for such a clock is found ($reader)" 1 run pay.fence --only "at 2s: wall ${reader#* } jumps -1h"
     says 'jobs/a.paid ends as 2, not 1'
 done
 

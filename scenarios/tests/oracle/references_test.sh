@@ -43,19 +43,22 @@ w1, w2:
     work 1s
     write db/busy 0
 END
-check "a worker whose \`if\` skips all its work has given up, and needs no reference run" 0 run race.fence --strict
+check "a worker whose \`if\` skips all its work has given up, and needs no reference run" 0 run race.fence
 echo '  write db/seen 1' >>race.fence # now the second worker does not give up
 unjudged='because the workers break a rule even without faults, if they run one after another'
-check "if no reference run remains, fuzz says that the result is not judged" 0 fuzz race.fence -n 50 -j 1
+check "if no reference run remains, fuzz says that the result is not judged" 4 fuzz race.fence -n 50 -j 1
 says "Undecided: right-result, $unjudged"
-check "a search for harm does not pass then" 4 exhaust race.fence --find harm --faults 1 -j 1
+check "exhaust finds the start at which both send it" 1 exhaust race.fence --find harm --faults 1 -j 1
+complains 'violates effect-once, with no fault'
+{ cat race.fence && echo 'ignore rule any-start-time'; } >on-time.fence
+check "without other start times, a search for harm still does not pass" 4 exhaust on-time.fence --find harm --faults 1 -j 1
 says "$unjudged"
-check "nor does a strict run" 4 run race.fence --strict
+check "nor does a run" 4 run race.fence
 says "$unjudged"
-check "check finds the start at which both send it" 1 check race.fence -j 1
+check "check finds that start too" 1 check race.fence -j 1
 says 'start w2 at'
 says "$unjudged"
 { cat race.fence && echo 'ignore rule effect-once'; } >ignored.fence
-check "a rule that the file ignores takes no reference run away" 1 run ignored.fence --strict
+check "a rule that the file ignores takes no reference run away" 1 run ignored.fence
 says_not "$unjudged"
 conclude

@@ -28,7 +28,7 @@ a, b:
 may crash a b up to 20s
 END
 twice='before a completes: crash a'
-check "run notes a wrong result, and keeps its verdict" 0 run credit.fence --only "$twice"
+check "run fails a wrong result" 1 run credit.fence --only "$twice"
 says 'note: the result is wrong: accounts/ann.balance ends as 20, not 10'
 check "a crash before the work is no wrong result" 0 run credit.fence --only 'before a updates: crash a'
 says_not 'the result'
@@ -38,7 +38,7 @@ sed 's/^case today/& violates right-result/' credit.fence >predicted.fence
 check "a case can predict it" 0 run predicted.fence --only "$twice" --json
 says '"invariant":"right-result"'
 digest=$(sed 's/.*"digest":"\([^"]*\)".*/\1/' out)
-check "and that changes no digest" 0 run credit.fence --only "$twice" --json
+check "and that changes no digest" 1 run credit.fence --only "$twice" --json
 says "\"digest\":\"$digest\""
 check "explain shows the result without faults beside it" 0 explain credit.fence --only "$twice"
 says 'accounts/ann.balance: 20 (without faults, it would be 10)'
@@ -94,11 +94,12 @@ says '"result":"half-done"'
 check "--strict does not make it harm" 4 check transfer.fence --strict
 check "--strict has no other value" 2 check transfer.fence --strict=half
 complains '--strict=safe'
-check "a search does not count it" 0 exhaust transfer.fence --faults 1
+check "a search asks about it too" 4 exhaust transfer.fence --faults 1
+says 'may a transfer stay half done?'
 sed 's/^case today/& holds and whole-work/' transfer.fence >whole.fence
 check "JSON has the released word for half-done work that is harm" 1 check whole.fence --json
 says '"text":"HALF DONE'
-check "unless the case names it" 1 exhaust whole.fence --faults 1
+check "a search fails it if the case names it" 1 exhaust whole.fence --faults 1
 sed '/read db/d; /if x/d; s/ if unchanged//; s/^    write/  write/' transfer.fence >repaired.fence
 check "work that a restart repairs is safe" 0 check repaired.fence --strict
 begins SAFE

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: MIT
  *
- * judgement_test.c - the severity of a run, and what `--strict` makes of it.
+ * judgement_test.c - the severity of a run, and the exit status that it gives.
  */
 #include "scenarios/src/runner/judgement.h"
 #include "scenarios/src/runner/passing.h"
