@@ -335,7 +335,7 @@ static struct text caveat_clause(const struct outcome_file *f, const struct run 
     if (outcome_question(f, r) == ASKS_ENDING)
         SAY(&t, "[?, and ]no run without faults has its ending", t.n > 0);
     else if (outcome_question(f, r) == ASKS_HALF_DONE && t.n == 0)
-        SAY(&t, "it leaves work half done");
+        SAY(&t, "the case does not predict the half-done work");
     SAY(&t, "[[?, and ]{}]", t.n > 0, caveats_reasons(unjudged, ALL_CAVEATS));
     return t;
 }

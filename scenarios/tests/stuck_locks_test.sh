@@ -6,6 +6,7 @@
 
 rule=no-lock-forever
 holds="holds and $rule" breaks="violates $rule by a" crash='at 1s: crash a'
+half_done="$breaks and whole-work"
 
 # story NAME CASE LINES [STEPS]: a takes $lock by the step $take. b waits 100s and then does STEPS.
 story() {
@@ -62,10 +63,13 @@ take="$claim\n  update l/1 set step 1"
 story "a claim is refused only because the work is done" "$holds" "$crash" "$claim"
 story "it would be refused anyway" "$breaks" "$crash" 'update l/1 set o me e now + 10s where step = 0 and o = none'
 take="$take\n  work 2s\n  update l/1 set step 0"
-story "a mark that the holder would have taken back keeps the others out" "$breaks" "$crash" "$claim"
+story "a mark that the holder would have taken back keeps the others out" "$half_done" "$crash" "$claim"
 take="$claim\n  update l/1 set step 1\n  work 2s\n  delete l/1"
-story "so does a mark that would have gone with the row" "$breaks" "$crash" "$claim"
-story "a restarted holder is kept out too" "$breaks" "$crash for 30s"
+story "so does a mark that would have gone with the row" "$half_done" "$crash" "$claim"
+story "a restarted holder is kept out too" "$half_done" "$crash for 30s"
+sed 's/ and whole-work//' s.fence >asked.fence
+check "a stuck lock that the case predicts does not answer the question about its work" 4 run asked.fence
+says "as expected, but the case does not predict the half-done work"
 take="$claim\n  update l/1 set step 1"
 story "unless its work is done" "$holds" "$crash for 30s"
 
