@@ -46,7 +46,8 @@ check "the finding shrinks" 0 shrink found.fence --output small.fence
 holds small.fence "violates shipped"
 check "it is found again" 1 fuzz found.fence --case plain --rediscover all --output again.fence
 check "exhaust finds it" 1 exhaust shop.fence --faults 1 --output all.fence
-check "--find leaves the other rule out" 0 exhaust shop.fence --faults 1 --find there
+check "--find hides no harm to the other rule" 1 exhaust shop.fence --faults 1 --find there
+says "violates shipped"
 for command in fuzz gates; do
     check "$command knows the nearest rule" 2 $command shop.fence --find shiped
     complains "did you mean 'shipped'?"
@@ -68,7 +69,7 @@ done
 
 shop 'always within 1h: expect no orders'
 echo 'until 1m' >>shop.fence
-check "a run that ends too early" 0 run shop.fence
+check "a run that ends too early" 4 run shop.fence
 says "the run ended too early to tell"
 
 wrong() {

@@ -86,7 +86,10 @@ check "gates adds up by name" 0 gates --case fixed -n 50 --seeds 1 -j 1 sales.fe
 says "compare           needed     no-lost-update"
 says "compare                   2        2"
 sed '/if n = none/d' sales.fence >wrong.fence
-check "gates does not call a case safe that cannot run" 0 gates --case fixed -j 1 wrong.fence
+check "gates shows the error of a case that cannot run" 2 gates --case fixed -j 1 wrong.fence
+complains "wrong.fence:13: error: a value is none"
+sed 's/if n = none/[compare] &/' sales.fence >wrong.fence
+check "nor does it call a case safe that cannot run without its safeguards" 0 gates --case fixed -j 1 wrong.fence
 says "With every safeguard off, the case cannot run."
 
 check "a search names what it assumed" 0 fuzz --verbose --case fixed -n 100 -j 1 sales.fence

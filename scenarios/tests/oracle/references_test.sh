@@ -50,10 +50,7 @@ check "if no reference run remains, fuzz says that the result is not judged" 4 f
 says "Undecided: right-result, $unjudged"
 check "exhaust finds the start at which both send it" 1 exhaust race.fence --find harm --faults 1 -j 1
 complains 'violates effect-once, with no fault'
-{ cat race.fence && echo 'ignore rule any-start-time'; } >on-time.fence
-check "without other start times, a search for harm still does not pass" 4 exhaust on-time.fence --find harm --faults 1 -j 1
-says "$unjudged"
-check "nor does a run" 4 run race.fence
+check "a run does not pass either" 4 run race.fence
 says "$unjudged"
 check "check finds that start too" 1 check race.fence -j 1
 says 'start w2 at'

@@ -31,9 +31,9 @@ while IFS='|' read -r lock second status; do
     says "$named"
 done <<'END'
 central ttl 10s|acquire X|2
-redis-nx|acquire X|0
-etcd|acquire X|0
-etcd|retry every 1s: acquire X try|0
+redis-nx|acquire X|1
+etcd|acquire X|1
+etcd|retry every 1s: acquire X try|1
 END
 
 while IFS='|' read -r why lock keep second; do
@@ -72,9 +72,9 @@ ring() {
     done
 }
 ring 3 >ring.fence
-check "a deadlock of three" 0 run ring.fence
+check "a deadlock of three" 1 run ring.fence
 says 'w1 holds l1 and wants l2, w2 holds l2 and wants l3, and w3 holds l3 and wants l1'
 ring 9 >ring.fence
-check "a long circle is cut short" 0 run ring.fence
+check "a long circle is cut short" 1 run ring.fence
 says 'w8 holds l8 and wants l9, and so on through 1 more'
 conclude
