@@ -1,7 +1,7 @@
 #!/bin/sh
 # SPDX-License-Identifier: MIT
 #
-# What was not judged does not pass in silence, and `--strict` does not pass it at all.
+# Neither harm nor what was not judged passes.
 # shellcheck source=/dev/null disable=SC2154,SC2034,SC2086 # $search is a list of words
 . sim/tests/outside.sh
 
@@ -59,19 +59,18 @@ END
 echo 'may pause w1' >>six-workers.fence
 sed 's/200$/100/' six-workers.fence >equal.fence
 
-check "a quiet run tells of harm, and keeps its status" 0 run -q quiet-harm.fence
+check "a quiet run fails for harm" 1 run -q quiet-harm.fence
 says '1 held but did harm'
-says "  warn  "
-check "--strict fails for harm" 1 run --strict quiet-harm.fence --format tap
+says "  FAIL  "
+check "so does TAP" 1 run quiet-harm.fence --format tap
 says 'not ok 1'
-check "a false line beside a predicted violation keeps its status" 0 run -q at-end-after-violation.fence
-says "  warn  "
-check "--strict fails for that line" 1 run --strict at-end-after-violation.fence
-check "a deadline beyond the end keeps its status" 0 run rule-hides-harm.fence --json
+check "a false line beside a predicted violation fails" 1 run -q at-end-after-violation.fence
+says 'also violates at-end, which the case does not predict'
+check "a deadline beyond the end is undecided" 4 run rule-hides-harm.fence --json
 says '"lines_not_judged":[12]'
-check "--strict is undecided about it" 4 run --strict rule-hides-harm.fence --format junit
+check "JUnit counts it as a failure" 4 run rule-hides-harm.fence --format junit
 says 'failures="1"'
-check "1 wins over 4" 1 run --strict rule-hides-harm.fence quiet-harm.fence
+check "1 wins over 4" 1 run rule-hides-harm.fence quiet-harm.fence
 check "only check takes a value for --strict" 2 run --strict=safe quiet-harm.fence
 
 cat >rounds.fence <<'END'
@@ -114,18 +113,16 @@ for search in 'fuzz -j 1 -n 300' 'exhaust --faults 1'; do
 
     check "$search: a rule that needs the file's end hides no later harm" 1 $search rule-hides-harm.fence --find harm --json
     says '"invariant":"no-stale-write"'
-    check "$search names a rule that it never judged" 0 $search rule-hides-harm.fence --with store-token --json
+    check "$search names a rule that it never judged" 4 $search rule-hides-harm.fence --with store-token --json
     says '"kind":"never-judged"'
-    check "$search --strict is undecided about it" 4 $search rule-hides-harm.fence --with store-token --strict
-    check "$search counts rounds at the file's end" 0 $search rounds.fence --strict
+    check "$search counts rounds at the file's end" 0 $search rounds.fence
     sed 's/= 4/= 5/' rounds.fence >more.fence
     check "$search finds a wrong count there" 1 $search more.fence --find harm
     { cat rounds.fence && echo 'at 2s: expect db/n = 9'; } >own.fence
-    check "$search --strict fails for a false line about the file's own run" 1 $search own.fence --strict
+    check "$search fails for a false line about the file's own run" 1 $search own.fence
 
-    check "$search names a rule that cannot break" 0 $search rounds.fence --find owner-completes --json
+    check "$search names a rule that cannot break" 4 $search rounds.fence --find owner-completes --json
     says '"kind":"cannot-break","name":"owner-completes"'
-    check "$search --strict is undecided about it" 4 $search rounds.fence --find owner-completes --strict
     check "$search names the cases that it leaves" 1 $search both.fence -o found.fence --json
     says '"not_searched":"other"'
     check "$search: an assumed requirement hides no stated one" 1 $search counter.fence --json
@@ -167,7 +164,13 @@ a.events, b.events:
   repeat every 5s:
     if my.on = 1: write db/x me
 END
-check "a found file keeps an end that shows its finding" 1 fuzz -j 1 -n 200 found-file-runs-for-hours.fence
+check "harm that needs no fault, but a later end, gets a found file" 1 \
+    fuzz -j 1 -n 200 found-file-runs-for-hours.fence -o found.fence
+holds found.fence 'until 1h'
+check "which replays it" 0 run found.fence
+says 'violates no-stale-write'
+sed 's/^  wait 1h$/  repeat: wait 1h/' found-file-runs-for-hours.fence >holds-on.fence
+check "a found file keeps an end that shows its finding" 1 fuzz -j 1 -n 200 holds-on.fence
 says 'until 40s'
 
 for fault in '100s: pause w1 for 20s' '3s: pause w1 for 1s' '1s: cut w1 - db for 500ms' '100s: wall w1 jumps +5s'; do

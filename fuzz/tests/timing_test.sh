@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: MIT
 #
 # The searches vary the start times of periodic nodes or say that they did not, and they unseat leaders.
-# shellcheck source=/dev/null disable=SC2154,SC2034
+# shellcheck source=/dev/null disable=SC2154,SC2034,SC2016
 . sim/tests/outside.sh
 
 cp "$tree/reports/tests/check/verdicts/phase-short-lease.fence" lease.fence
@@ -26,15 +26,17 @@ check "a start line fixes only its own node" 1 fuzz lease.fence
 echo 'start p2 at 0s' >>lease.fence
 check "no search moves a written start" 0 fuzz lease.fence -n 3000
 
-check "a rule that a phase breaks without a fault is told, and passes" 0 fuzz slots.fence -n 500 --json
-says '"kind":"start-together"'
-check "--strict fails for it" 1 fuzz slots.fence -n 500 --strict
+check "a rule that a phase breaks without a fault is a finding" 1 fuzz slots.fence -n 500
+complains 'add the line `ignore rule any-start-time`'
 printf '\0\0\0\0\5\0\0\1\0\145\315\35\0\0\0\2\0\0\0\0\0\0\0\3' >input # start a at 500ms
-check "shrink keeps the common start for a fuzzer input, as the fuzz target does" 2 shrink slots.fence input
-complains 'breaks nothing'
+check "so is a fuzzer input with such a phase" 0 shrink slots.fence input
+complains 'with no fault'
+complains '0.000s  a starts '
 echo 'ignore rule any-start-time' >>slots.fence
-check "a line confirms the common start to fuzz" 0 fuzz slots.fence -n 500 --strict --json
+check "a line confirms the common start to fuzz" 0 fuzz slots.fence -n 500 --json
 says_not start-together
+check "to shrink" 2 shrink slots.fence input
+complains 'breaks nothing'
 check "and to check" 0 check slots.fence --strict=safe
 
 cat >fifth.fence <<'END'

@@ -171,7 +171,8 @@ static int judge_own_run(struct looked *k, bool *goes_on)
         k->cs.search->finding = d;
         if (k->cs.search->found)
             return put_found(k);
-        if (k->o->look.find == 0)
+        const bool needs_later_end = d.at > k->cs.search->sp->whole->sim.horizon; /* only a found file shows that */
+        if (k->o->look.find == 0 && !needs_later_end)
             return fuzz_complain_calm(k, c);
         status = put_own_run(k);
         k->cs.target.wanted &= ~culprit_bit(c);

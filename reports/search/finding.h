@@ -51,7 +51,8 @@ struct finding_told {
 };
 static inline bool is_only_overlap(const struct finding_told *f)
 {
-    return f->tried_strong > 0 && culprit_bit(f->z->culprit) & OVERLAP_RULES;
+    return f->tried_strong > 0 && asks_for_split_brain(f->target->goal.rules) &&
+           culprit_bit(f->z->culprit) & OVERLAP_RULES;
 }
 static inline enum severity finding_worst(const struct finding_told *f)
 {

@@ -126,7 +126,7 @@ static struct key_event fault_event(const struct finding_made *m, const struct r
     const struct step step = lines->made.row[i];
     const struct space *sp = f->player->sp;
     const ns at = step_time(f->player, step);
-    if (step_varies_order(sp, step))
+    if (step_varies_order(sp, step) || step_is_phase(sp, step))
         return (struct key_event){.at = at, .words = lost_tie(sp, step, &lines->fault[i])};
     const struct text as_one = lines->fault[i].fault.unsent != 0 ? interrupted_broadcast(r, at) : (struct text){0};
     if (as_one.n > 0 || as_one.failed)
