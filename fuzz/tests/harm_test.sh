@@ -8,9 +8,9 @@ cp "$tree"/reports/tests/check/verdicts/lock-only.fence "$tree"/reports/tests/ch
 
 # shellcheck disable=SC2086 # $search is a list of words
 for search in 'fuzz -j 1 -n 2000' 'exhaust --faults 1'; do
-    check "$search names a wrong result, and keeps its status" 0 $search lock-only.fence --json
+    check "$search fails on the harm of a lock that protects no data" 1 $search lock-only.fence --json
     says '"severity":"harm"'
-    check "$search fails on it with --find harm" 1 $search lock-only.fence --find harm -o found.fence
+    check "$search finds it with --find harm too" 1 $search lock-only.fence --find harm -o found.fence
     check "the file that $search found replays the harm" 0 run found.fence --json
     says '"severity":"harm"'
     check "$search lets a retry finish" 0 $search until-cuts-the-retry.fence --json

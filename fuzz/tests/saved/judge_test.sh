@@ -13,18 +13,17 @@ complains 'its counts begin again'
 is_there passed/today.right-result.fence
 
 set -- "$saved/b5ec8477/seat-1.shard" "$saved/b5ec8477/seat-2.shard"
-check "the shards of b5ec8477 still merge" 0 fuzz --merge "$@" -o merged.shard
+check "the shards of b5ec8477 still merge, but count as not judged" 4 fuzz --merge "$@" -o merged.shard
 complains "$old"
-check "but --strict counts them as not judged" 4 fuzz --merge --strict "$@"
-check "also after a merge" 4 fuzz --merge --strict merged.shard
+check "also after a merge" 4 fuzz --merge merged.shard
 
 set -- fuzz fenced.fence -j 1 -n 600
 for half in 1 2; do check "half $half of a search" 0 "$@" --shard $half/2 -o $half.shard; done
-check "today's shards pass --strict" 0 fuzz --merge --strict 1.shard 2.shard
+check "today's shards pass" 0 fuzz --merge 1.shard 2.shard
 holds_not err "$old"
-check "a shard of a0f25524 merges with one of today" 0 fuzz --merge "$saved/a0f25524/clean.shard" 2.shard -o mixed.shard
+check "a shard of a0f25524 merges with one of today" 4 fuzz --merge "$saved/a0f25524/clean.shard" 2.shard -o mixed.shard
 holds mixed.shard 'range 0 600'
-check "and the result is not judged" 4 fuzz --merge --strict mixed.shard
+check "and the result is not judged" 4 fuzz --merge mixed.shard
 complains "$old"
 
 # shellcheck disable=SC2046 # the words of a line

@@ -30,6 +30,7 @@ fencepost 2
 node main spare
 param gap = 11s
 may drift up to 5%
+ignore rule any-start-time     # only the common start keeps the two apart
 main:
   wait 10s
   lead until boottime + 1ms

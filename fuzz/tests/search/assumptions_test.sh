@@ -82,6 +82,7 @@ END
 cat >clock <<'END'
 fencepost 2
 node a b
+ignore rule any-start-time  # `truth` counts from the start of the run
 a:
   let truth = 12h
   let last = wall - truth
@@ -209,9 +210,12 @@ says no-lock-forever
 printf '%s\n' 'fencepost 2' 'lock l redis ttl 10s' 'node a' 'a:' '  acquire l' '  release l' 'may crash a' \
     'may skew l up to 30s' >expires
 with expires 'case c'
-check "skew may let a lock expire late" 0 exhaust --find no-lock-forever --faults 2 f.fence
+check "skew may let a lock expire late, so only its early expiry is found" 1 \
+    exhaust --find no-lock-forever --faults 2 f.fence
+says 'case c violates no-early-regrant'
 with expires 'case c with no-lock-forever 20s'
 check "but not beyond a stated time" 1 exhaust --find no-lock-forever --faults 2 f.fence
+says 'violates no-lock-forever'
 with offsets 'node a wall +100ms' 'a: wait 1s'
 check "a declared offset would move the bound" 2 run f.fence
 complains "remove 'wall'"

@@ -44,12 +44,12 @@ sed 's/ losing everything//' seeded.fence >fixed.fence
 check "a saved search honours --seeds" 0 fuzz fixed.fence -n 20 --seeds 7 --state fixed --json
 says '"seeds":7,'
 for i in 1 2 3 4 5; do check "shard $i" 0 fuzz fixed.fence -n 50 --shard $i/5 -o $i.part; done
-check "a merge names the missing shards" 0 fuzz --merge 1.part 4.part -o some
+check "a merge names the missing shards" 4 fuzz --merge 1.part 4.part -o some
 complains 'shards 2 to 3, 5 of 5 are missing'
-check "--strict does not pass them" 4 fuzz --merge --strict some 2.part 3.part
+check "also in a second merge" 4 fuzz --merge some 2.part 3.part
 complains 'shard 5 of 5 is missing'
-check "but it passes all of them" 0 fuzz --merge --strict some 2.part 3.part 5.part
-check "an old shard does not say what it judged" 4 fuzz --merge --strict "$tree/fuzz/tests/released/f8255ad/clean.shard"
+check "it passes once it has all of them" 0 fuzz --merge some 2.part 3.part 5.part
+check "an old shard does not say what it judged" 4 fuzz --merge "$tree/fuzz/tests/released/f8255ad/clean.shard"
 
 cat >refusing.fence <<'END'
 fencepost 2
@@ -64,14 +64,13 @@ w:
   on failure: go on
 until 3s
 END
-for command in 'run --strict' 'fuzz -n 20' 'fuzz -n 20 --state refusing'; do
+for command in run 'fuzz -n 20' 'fuzz -n 20 --state refusing'; do
     check "$command does not pass a store that refuses everything" 4 $command refusing.fence --json
     says '"not_judged":[{"kind":"unanswered","name":"write"'
 done
 check "nor does a shard" 4 fuzz refusing.fence -n 20 --shard 1/1 -o refusing.shard
-check "a merge says so, and keeps its status" 0 fuzz --merge refusing.shard
+check "nor its merge" 4 fuzz --merge refusing.shard
 complains 'never answered `write` with a yes'
-check "unless it is strict" 4 fuzz --merge --strict refusing.shard
 
 cat >rare.fence <<'END'
 fencepost 2
@@ -82,15 +81,15 @@ w:
 rule kept "a crash changes nothing"
   after w crashes: expect db/x != 2
 END
-check "only a fault puts this line to the test" 0 fuzz rare.fence -n 400 --strict --state rare
-check "a saved search remembers that" 0 fuzz rare.fence -n 1 --strict --state rare
-check "a shard without samples has not judged it" 4 fuzz rare.fence -n 400 --strict --shard 1/500 -o none.shard
+check "only a fault puts this line to the test" 0 fuzz rare.fence -n 400 --state rare
+check "a saved search remembers that" 0 fuzz rare.fence -n 1 --state rare
+check "a shard without samples has not judged it" 4 fuzz rare.fence -n 400 --shard 1/500 -o none.shard
 { echo '# This moves each line.' && cat rare.fence; } >moved.fence
-check "nor has one of the file with a new comment" 4 fuzz moved.fence -n 400 --strict --shard 1/500 -o moved.shard
-check "nor have both" 0 fuzz --merge none.shard moved.shard
+check "nor has one of the file with a new comment" 4 fuzz moved.fence -n 400 --shard 1/500 -o moved.shard
+check "nor have both" 4 fuzz --merge none.shard moved.shard
 complains 'line 7 was never judged'
-check "another shard has" 0 fuzz rare.fence -n 400 --strict --shard 1/1 -o whole.shard
-check "which does for all" 0 fuzz --merge --strict none.shard whole.shard
+check "another shard has" 0 fuzz rare.fence -n 400 --shard 1/1 -o whole.shard
+check "which does for all" 0 fuzz --merge none.shard whole.shard
 
 cat >soak.fence <<'END'
 fencepost 2
@@ -110,17 +109,17 @@ w1, w2:
 net loss 5%
 until 10m
 END
-check "a seeded run says that its workers have died" 0 run soak.fence --seed 4
+check "a seeded run says that its workers have died" 4 run soak.fence --seed 4
 says 'no worker was left after'
 says 'node w1 w2 restart after 1s'
 for command in run 'fuzz -n 1 --seeds 1'; do
-    check "$command --strict does not pass it" 4 $command --strict soak.fence --json
+    check "$command does not pass it" 4 $command soak.fence --json
     says '{"kind":"no-worker-left","name":"w1 w2"'
 done
 sed 's/^node w1 w2/& restart after 1s/' soak.fence >cured.fence
-check "the cure works" 0 run cured.fence --seed 4 --strict
+check "the cure works" 0 run cured.fence --seed 4
 sed 's/^  repeat:$/  repeat 200:/' soak.fence >counted.fence
-check "workers that were to end anyway are not missed" 0 run counted.fence --seed 4 --strict
+check "workers that were to end anyway are not missed" 0 run counted.fence --seed 4
 
 cat >late.fence <<'END'
 fencepost 2
@@ -137,12 +136,12 @@ w:
 rule late "the count reaches 20 in time"
   after w writes db/n within 10s: expect db/n = 20
 END
-check "a deadline beyond the end is not judged by a longer run that cannot break it" 4 fuzz late.fence -n 5 --strict
+check "a deadline beyond the end is not judged by a longer run that cannot break it" 4 fuzz late.fence -n 5
 { cat late.fence && echo 'every 1s..2s: pause z for 100ms'; } >longer.fence
-for command in run 'fuzz -n 5' 'fuzz -n 5 --strict' 'fuzz -n 5 --find harm'; do
+for command in run 'fuzz -n 5' 'fuzz -n 5 --find harm'; do
     check "$command judges it in a run that a random line makes longer" 1 $command longer.fence
 done
 { cat late.fence && echo 'at 2s: expect db/n = 7'; } >false.fence
-check "a search names a line that is false in the file's own run" 0 fuzz false.fence -n 5 --json
+check "a search fails for a line that is false in the file's own run" 1 fuzz false.fence -n 5 --json
 says '{"kind":"false-line","name":null,"line":14}'
 conclude
