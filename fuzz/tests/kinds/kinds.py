@@ -13,7 +13,6 @@ from pathlib import Path
 from typing import Callable
 
 FAILS, HOLDS, ASKS, UNDECIDED, REFUSES = "fails", "holds", "asks", "undecided", "refuses"
-NO_HARM = "no harm found"
 BY_STATUS = {0: HOLDS, 1: FAILS, 2: REFUSES, 4: UNDECIDED}
 RULES = {"lead": "one-leader-per-term", "native": "one-leader-per-term", "invariant": "always"}
 # Every other cell must have the right answer.
@@ -25,7 +24,7 @@ for name in ("check", "coverage"):
     EXCEPTIONS["eight", "fixed", name] = UNDECIDED  # data is compared for at most five workers
     EXCEPTIONS["loop", "fixed", name] = ASKS  # endless workers have no final data to compare
 # BOUNDS allow no proof of this one, and only `check` makes a reduced search.
-EXCEPTIONS["random", "fixed", "check"] = NO_HARM
+EXCEPTIONS["random", "fixed", "check"] = ASKS
 EXCEPTIONS["random", "fixed", "coverage"] = UNDECIDED
 # These proofs take seconds, and get a larger budget.
 LONG = {("loop", "fixed", "check"), ("loop", "fixed", "coverage"), ("random", "fixed", "exhaust")}
@@ -165,8 +164,6 @@ class Design:
     def check(self) -> str:
         r = self.ask(f"check {self.own}" + self.budget("check"))
         self.expect(r.returncode != 1 or self.rule in r.stdout, "another rule", r)
-        if r.returncode == 0 and r.stdout.startswith("NO HARM FOUND"):
-            return NO_HARM
         return ASKS if r.returncode == 4 and r.stdout.startswith("UNDECIDED, ") else self.answer(r)
 
     def coverage(self) -> str:

@@ -37,7 +37,8 @@ def objections(fencepost: str, text: str) -> list[str]:
     accepting = [question["accept"]["line"] for question in questions]
     status, settled = check(fencepost, "\n".join([text, *accepting, ""]))
     if status != 0:
-        found.append(f"with {accepting} it is {settled['verdict']}: {[q['text'] for q in settled.get('questions', [])]}")
+        still_open = [question["text"] for question in settled.get("questions", [])]
+        found.append(f"with {accepting} it is {settled['verdict']}: {still_open}")
     for question in questions:
         if not ABOUT_AN_ENDING.match(question["text"]):
             continue

@@ -14,7 +14,8 @@ PAUSED = FIRST + "param nap = 12s\nbefore worker-1 writes database: pause worker
 # A pause of 1s does harm unless the lease is longer than the work and the pause together.
 BOUNDED = FIRST.replace("wait 11s", "wait 1s") + "may pause worker-1 up to 1s\n"
 SLOW = (ROOT / "scenarios/systems/redlock.fence").read_text("utf-8")
-CLASSES = {"harm": "harm", "safe": "safe", "no-harm-found": "safe", "two-holders": "two", "undecided": "open", "measured": "takeover",
+CLASSES = {"harm": "harm", "safe": "safe", "two-holders": "two", "undecided": "open", "measured": "takeover",
+           "no-harm-found": "safe",
            "skipped": "none", "not-tried": "none"}
 
 
