@@ -70,8 +70,8 @@ enum round_end policy_play_own_run(struct case_search *k, struct culprit *what);
 void policy_search(struct case_search *k);
 /* The same for all schedules within a bound. */
 void policy_exhaust(struct case_search *k, const struct explore_options *o, struct explored *out);
-/* Replaces an overlap, or harm that --find does not name, by a finding of the preferred rules, if its own run has one, or else a further
- * search within the budget. The player then wants only those rules. False: no memory. */
+/* Replaces an overlap, or harm that --find does not name, by a finding of the preferred rules, if its own run has one,
+ * or else a further search within the budget. The player then wants only those rules. False: no memory. */
 bool policy_prefer_strong(struct case_search *k, struct player *p, struct discovery *d);
 /* For a search without a finding: completes `asked` and the target's `not_judged`, from which standing_of_search()
  * follows. exhausted: the options of policy_exhaust(); NULL: it took samples. False: no memory. */

@@ -18,7 +18,6 @@
 #include "reports/check/checked.h"
 #include "reports/search/fault_sums.h"
 #include "reports/text/template.h"
-#include "reports/verdict/broadcast_words.h"
 #include "reports/verdict/event_words.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/reason.h"

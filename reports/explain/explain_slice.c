@@ -25,12 +25,12 @@
 #include "reports/explain/explain_part.h"
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
-#include "reports/verdict/broadcast_words.h"
 #include "reports/verdict/event_words.h"
 #include "reports/verdict/fault_words.h"
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/lease_words.h"
 #include "scenarios/src/analysis/resent.h"
+#include "scenarios/src/analysis/unsent.h"
 
 #define COLUMNS_TOLD 3 /* of one statement */
 

@@ -14,10 +14,11 @@
 #include "reports/explain/explain_part.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
-#include "reports/verdict/broadcast_words.h"
 #include "reports/verdict/diagnosis_words.h"
+#include "reports/verdict/event_words.h"
 #include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
+#include "scenarios/src/analysis/unsent.h"
 
 #define FAULTS_NAMED 3 /* more are only counted */
 

@@ -17,10 +17,10 @@
 
 #include "reports/search/finding.h"
 #include "reports/text/template.h"
-#include "reports/verdict/broadcast_words.h"
 #include "reports/verdict/event_words.h"
 #include "reports/verdict/fault_words.h"
 #include "reports/verdict/key_events.h"
+#include "scenarios/src/analysis/unsent.h"
 
 #define OWN_FAULTS_SHOWN 8
 

@@ -17,7 +17,7 @@
 #include "reports/verdict/question_words.h"
 #include "reports/verdict/result_words.h"
 
-/* --- questions ----------------------------------------------------------------------------------------------------- */
+/* --- questions ---------------------------------------------------------------------------------------------------- */
 
 struct shown_question {
     struct question_words words;
@@ -125,7 +125,7 @@ static void add_questions(struct text *t, const struct case_search *k, const str
     answer_add(ANSWER_QUESTIONS, k->target.name, words);
 }
 
-/* --- the rest ------------------------------------------------------------------------------------------------------ */
+/* --- the rest ----------------------------------------------------------------------------------------------------- */
 
 bool looking_conclude(struct case_search *k, const struct explore_options *exhausted)
 {

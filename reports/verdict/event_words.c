@@ -13,6 +13,7 @@
 #include "reports/text/node_words.h"
 #include "reports/text/template.h"
 #include "reports/verdict/lease_words.h"
+#include "scenarios/src/analysis/unsent.h"
 
 #define TOKEN "[ (token {token})]"
 #define SESSION "[ (session {session})]"
@@ -254,4 +255,28 @@ bool event_matters(const struct run *run, const struct record *r)
         if (r->verb == routine[i])
             return false;
     return !line_is_note(&run->c->sim, r) && !is_of_leadership(&run->c->model, r);
+}
+
+/* Walks back from the first unsent message to the start of the broadcast, and lists the receivers of those that went
+ * out. */
+struct text broadcast_words(const struct run *r, const struct record *stop, bool in_past)
+{
+    uint32_t n, reached = 0;
+    const struct record *first = sim_trace(r->sim, &n), *unsent = first_unsent(r, stop), *e = unsent;
+    struct text names = {0};
+    name_id last = NONE16;
+    if (unsent == NULL)
+        return names;
+    while (e > first && e[-1].at == stop->at &&
+           (e[-1].actor != unsent->actor || e[-1].line == unsent->line || verb_table[e[-1].verb].flags & VERB_NOTE))
+        e--;
+    for (; e < stop; e++) {
+        if (!is_of_broadcast(e, unsent) || broadcast_stop_after(r, e) == stop)
+            continue;
+        if (reached++ > 0)
+            SAY(&names, "[?, ]{:name}", reached > 2, &r->c->sim, last);
+        last = e->object;
+    }
+    const char *reaches = in_past ? "had reached" : stop->verb == V_CRASHES ? "reaches" : "has reached";
+    return PHRASE(" during its broadcast, which {} only [{} and ]{:name}", reaches, names, &r->c->sim, last);
 }

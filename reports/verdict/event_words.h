@@ -15,6 +15,10 @@ struct text event_words(const struct run *run, const struct record *r);
 const char *event_template(uint16_t verb);
 /* False for notes, and for routine messages whose result is another event. */
 bool event_matters(const struct run *run, const struct record *r);
+/* Returns " during its broadcast, which reaches only n2" for the crash or pause event `stop`. It is empty if that
+ * event interrupts no broadcast. In the trace, the node sends all its messages and stops, and further faults hit the
+ * messages that count as unsent. A reader should see one fault. */
+struct text broadcast_words(const struct run *r, const struct record *stop, bool in_past);
 
 uint32_t parts_of_server(const struct model_plan *p, name_id server); /* its tables, stores and locks */
 /* Whether two events are the same fault of one server. */

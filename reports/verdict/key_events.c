@@ -13,12 +13,12 @@
 #include <string.h>
 
 #include "reports/text/template.h"
-#include "reports/verdict/broadcast_words.h"
 #include "reports/verdict/event_words.h"
 #include "reports/verdict/outcome.h"
 #include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
 #include "scenarios/src/analysis/failover.h"
+#include "scenarios/src/analysis/unsent.h"
 
 /* The words appended to the later of the two events. NULL: two events cannot show a violation of this rule. */
 static const char *const conflict[RULES] = {

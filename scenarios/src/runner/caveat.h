@@ -3,8 +3,8 @@
  * caveat.h - the list of what a run or a search has not judged, has excused, or was told to ignore.
  *
  * A *caveat* qualifies an answer. For example, `ignore rule no-stale-write` gives a CAVEAT_IGNORED_RULE with that
- * rule's name. Reports, JSON and the exit status read the same list. To add a kind, extend the enum, give the kind a row in
- * caveat_table (caveat.c), and call caveats_add() where it is detected. That table also says what each kind means.
+ * rule's name. Reports, JSON and the exit status read the same list. To add a kind, extend the enum, give the kind a
+ * row in caveat_table (caveat.c), and call caveats_add() where it is detected. That table says what each kind means.
  */
 #ifndef FENCEPOST_SCENARIOS_CAVEAT_H
 #define FENCEPOST_SCENARIOS_CAVEAT_H

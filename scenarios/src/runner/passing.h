@@ -2,7 +2,7 @@
  *
  * passing.h - the one rule for the exit status of `run`, `fuzz`, `exhaust`, `--merge`, libFuzzer and `check`.
  *
- *     fails    1   there is harm that the case does not predict, or something else that the command was asked to fail on
+ *     fails    1   there is harm that the case does not predict, or something else that the command is to fail on
  *     open     4   a question is open, something was not judged, or a search did not finish
  *     passes   0   neither
  *
