@@ -436,7 +436,7 @@ void policy_exhaust(struct case_search *k, const struct explore_options *o, stru
 {
     struct space *sp = k->target.sp;
     struct explored again;
-    if (stated_rules(&sp->c) != 0) {
+    if (stated_rules(&sp->c) != 0 || sp->c.model.watched) {
         space_instrument(sp, arena_alloc(&sp->arena, ran_bytes(&sp->c.model)), NULL, NULL);
         k->target.ran = sp->c.model.ran;
     }

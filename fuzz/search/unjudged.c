@@ -51,7 +51,10 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
         if (target->ran[pc] & RAN_HELD)
             caveats_add(arena, all, (struct caveat){CAVEAT_HELD_BACK, .line = c->model.code[pc].line});
     add_deadlines(arena, all, target, c);
-    if (target->ran != NULL && target->ran[ran_mishaps(&sp->c.model)] & MISHAP_OLD_TERM)
+    const uint32_t mishaps = target->ran != NULL ? target->ran[ran_mishaps(&sp->c.model)] : 0;
+    for (caveat_set left = caveats_of_mishaps(mishaps); left != 0; left &= left - 1)
+        caveats_add(arena, all, (struct caveat){.kind = (enum caveat_kind)lowest_bit(left)});
+    if (mishaps & MISHAP_OLD_TERM)
         caveats_add(arena, all,
                     (struct caveat){CAVEAT_OLD_TERM, .name = invariant_table[INV_ONE_LEADER_PER_TERM].name});
     caveats_add_rules(arena, all, CAVEAT_SERVED,

@@ -3,7 +3,7 @@
 #
 # A scenario means what it says, or gets a warning. Each file here has a line that is easy to misread.
 # Slow: it checks each file.
-# shellcheck source=/dev/null disable=SC2154,SC2034
+# shellcheck source=/dev/null disable=SC2016,SC2154,SC2034
 . sim/tests/outside.sh
 cp "$tree"/reports/tests/misread/*.fence .
 
@@ -12,13 +12,13 @@ while IFS='|' read -r file command status warning answer; do
     if [ -n "$warning" ]; then complains "$file.fence:$warning"; else silent; fi
     says "$answer"
 done <<'END'
-alive-divides-by-zero|run|0|6:21: warning: this is a division by zero|this run is undecided
-crash-keeps-log-in-flight|check|0||only unsent changes are lost
+alive-divides-by-zero|run|4|6:21: warning: this is a division by zero|this run is undecided
+crash-keeps-log-in-flight|check|4||only unsent changes are lost
 decides-unquoted|run|1||violates at-end
-field-of-other-kind|run|0|10:29: warning: m.index is always none|holds
+field-of-other-kind|run|4|10:29: warning: m.index is always none|holds
 for-over-set|check|4|8:12: warning: 'votes' is no group|UNDECIDED, one question: is line 8 meant
 foreign-boottime|check|4|11:3: warning: 'until' takes|UNDECIDED, one question: is line 11 meant
-foreign-my|run|0|9:20: warning: my.ballot is always none|holds
+foreign-my|run|4|9:20: warning: my.ballot is always none|holds
 group-twice|check|0||SAFE:
 lead-until-duration|run|0|11:3: warning: 'until' takes|holds
 long-slow-period|check|1||NOT SAFE
@@ -27,10 +27,10 @@ save-takes-later-value|check|1||NOT SAFE
 saved-boottime|check|4|9:3: warning: this saves|UNDECIDED, one question: is line 9 meant
 saved-boottime|fuzz|0|9:3: warning: this saves|what line 9 was meant to say
 stream-overtaken|run|1|4:15: warning: 'stream' keeps only|assertion
-test-expect|run|0|12:11: warning: nothing judges|holds
+test-expect|run|4|12:11: warning: nothing judges|holds
 test-in-for|coverage|0||Your tests reach all 3 outcomes
 value-shadow|check|4|8:28: warning: behind 'where'|UNDECIDED, one question: is line 8 meant
-wait-for-misses-its-moment|run|0||this run is undecided
+wait-for-misses-its-moment|run|4||this run is undecided
 wiped-disk|check|1||NOT SAFE
 END
 
@@ -39,6 +39,13 @@ check "the hint for false says how to test the number" 2 run t.fence
 complains 'as in if done = 1'
 sed 's/if x:/if x = 1:/' number-as-condition.fence >t.fence
 check "and that works" 0 run t.fence
+
+{ cat alive-divides-by-zero.fence && printf '%s\n' 'may drop' 'ignore rule single-holder' 'ignore rule single-actor'; } >t.fence
+for search in 'fuzz -j 1 -n 20' 'exhaust --faults 1'; do
+    # shellcheck disable=SC2086 # a command with its options
+    check "$search does not pass a lease that cannot be computed" 4 $search t.fence
+    says 'an `alive` condition that divides by zero'
+done
 
 check "--verbose states what the model assumes" 0 check --verbose group-twice.fence
 says 'arrives at most twice'
@@ -94,7 +101,7 @@ silent
 
 scenario 'case wrong' 'case right' 'a, b:' '  [wrong] if boottime < 1ms: stop' '  decide 1'
 check "a warning about one case leaves the other SAFE" 0 check --strict=safe --case right t.fence
-check "but not its own" 1 check --strict=safe --case wrong t.fence
+check "but not its own" 4 check --strict=safe --case wrong t.fence
 
 scenario 'sync 10ms' 'b: wait 1s' 'a:' '  if my.n != none: decide my.n' '  let my.n = 1' '  save my.n' '  wait 2s' \
     'a.two:' '  wait 5ms' '  let my.n = 2' '  save my.n' 'at 1ms: pause a.main for 100ms' 'at 1s: crash a for 1s' \

@@ -76,6 +76,10 @@ const struct caveat_row caveat_table[CAVEAT_KINDS] = {
                              "the result was not judged, because " NO_REFERENCE_RUN},
     [CAVEAT_TOO_COSTLY] = {"too-many-orders", "{what} in some runs, because " TOO_MANY_ORDERS, DOUBTS,
                            "some results were not compared, because " TOO_MANY_ORDERS},
+    [CAVEAT_ALIVE_FAILS] = {"alive-fails", "the leases with an `alive` condition that divides by zero or overflows",
+                            DOUBTS, "a lease could not be computed"},
+    [CAVEAT_MANY_TURNS] = {"many-turns", "a `wait for` or `alive` condition whose parts take over 1,000 turns", DOUBTS,
+                           "a condition could not be followed to the end"},
     [CAVEAT_UNANSWERED] = {"unanswered", NULL, DOUBTS, "the servers never answered `{what}` with a yes"},
     [CAVEAT_NO_WORKER] = {"no-worker-left", NULL, DOUBTS,
                           "unhandled errors ended the workers (write: node {what} restart after 1s)"},
@@ -94,6 +98,12 @@ uint32_t caveats_count(const struct caveats *all, caveat_set kinds)
     for (uint32_t i = 0; i < all->list.n; i++)
         n += (kinds & CAVEAT_BIT(all->list.row[i].kind)) != 0;
     return n;
+}
+
+caveat_set caveats_of_mishaps(uint32_t mishaps)
+{
+    return (mishaps & MISHAP_ALIVE_FAILS ? CAVEAT_BIT(CAVEAT_ALIVE_FAILS) : 0) |
+           (mishaps & MISHAP_TOO_MANY_TURNS ? CAVEAT_BIT(CAVEAT_MANY_TURNS) : 0);
 }
 
 struct text caveats_reasons(const struct caveats *all, caveat_set kinds)

@@ -64,6 +64,8 @@ enum caveat_kind {
     CAVEAT_TOO_COSTLY,   /* see EFFORT_LOW */
     CAVEAT_STATED_START, /* its name is a node: see keeps_stated_start() */
     CAVEAT_DEPLOY_ORDER, /* its name is a deployed worker without a rival, which could stand for its new process */
+    CAVEAT_ALIVE_FAILS,  /* see MISHAP_ALIVE_FAILS */
+    CAVEAT_MANY_TURNS,   /* see MISHAP_TOO_MANY_TURNS */
     CAVEAT_KINDS
 };
 
@@ -99,6 +101,8 @@ struct caveats {
 uint32_t caveats_count(const struct caveats *all, caveat_set kinds);
 /* Joins the reasons with "; ". Each of these kinds that is in the list must have a `reason`. */
 struct text caveats_reasons(const struct caveats *all, caveat_set kinds);
+
+caveat_set caveats_of_mishaps(uint32_t mishaps); /* those that leave a timed condition unjudged */
 
 /* A program with `native` reads stored data, so no rule can tell what its writes rest on. */
 bool values_pass_through_c(const struct model_plan *p);

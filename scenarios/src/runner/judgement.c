@@ -11,6 +11,7 @@
 #include "model/clients/served.h"
 #include "model/program/components.h"
 #include "model/program/summary.h"
+#include "model/queries/query.h"
 #include "model/queries/workers_left.h"
 #include "scenarios/src/runner/run_end.h"
 
@@ -294,6 +295,7 @@ caveat_set run_unjudged(const struct run *r)
         kinds |= r->undecided[i].why == WHY_OLD_TERM ? CAVEAT_BIT(CAVEAT_OLD_TERM) : 0;
     for (uint32_t i = 0; r->c->sim.is_seeded && i < r->model.n_clients; i++)
         kinds |= work_has_died(m_of(r->sim), (uint16_t)i) ? CAVEAT_BIT(CAVEAT_NO_WORKER) : 0;
+    kinds |= caveats_of_mishaps(query_mishaps(r->sim));
     kinds |= rules_hidden_by_servers(r->c, 0, r->model.ran) != 0 ? CAVEAT_BIT(CAVEAT_SERVED) : 0;
     return served_unanswered(m_of(r->sim)) != NULL ? kinds | CAVEAT_BIT(CAVEAT_UNANSWERED) : kinds;
 }
