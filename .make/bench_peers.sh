@@ -92,7 +92,7 @@ was_stopped() { [ $status -gt 128 ] && kill -l $status | grep -Eqx 'KILL|XCPU'; 
 fuzz_paxos() {
     # shellcheck disable=SC2086 # a list of options
     timed "$LIMIT" ../../fencepost fuzz "$paxos" --case "$1" --seed "$2" -n "$3" -j 1 --json ${FUZZ_OPTIONS:-}
-    [ $status -le 1 ] || was_stopped || fail "fencepost ends with status $status: $(cat log)"
+    [ $status -le 1 ] || [ $status -eq 4 ] || was_stopped || fail "fencepost ends with status $status: $(cat log)"
 }
 
 # Sets $ours to the median over five seeds, or to the seed that misses the mistake.

@@ -171,7 +171,7 @@ the_lines_of_C() {
     while IFS= read -r file; do
         find "$work/notes" -name '*.gcda' -exec rm {} +
         GCOV_PREFIX=$work/notes GCOV_PREFIX_STRIP=$depth "$cover/$counted" run "$file" >/dev/null
-        [ $? -le 1 ] || return 1
+        case $? in 0 | 1 | 4) ;; *) return 1 ;; esac
         find "$work/notes/sim" "$work/notes/model" "$work/notes/scenarios" -name '*.gcda' ! -path '*/notes/sim/real/*' |
             LC_ALL=C sort | tr '\n' '\0' | xargs -0 "$gcov" -t -b -c >"$work/gcov" 2>"$work/gcov.log" ||
             { echo 'gcov failed. It said:' && tail -n 5 "$work/gcov.log" && return 1; } >&2

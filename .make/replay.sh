@@ -24,14 +24,7 @@ export COLUMNS=1000 # sed and tail read whole sentences
 play run -v --case fenced $story | sed -n 's/^ *\(because .*\) (.*/With fencing tokens it holds, \1./p'
 
 printf '\nThe library:\n'
-results=$(play run --quiet "$@")
-status=$?
-# Some cases of the library leave work half done on purpose, which even a quiet run tells.
-if [ $status -eq 0 ] && [ "$*" = scenarios ]; then
-    results=$(printf '%s\n' "$results" | tail -n 1)
-fi
-printf '%s\n' "$results"
-[ $status -eq 0 ] || exit $status
+play run --quiet "$@" || exit
 cat <<END
 
 Next:
