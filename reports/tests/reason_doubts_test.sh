@@ -17,7 +17,7 @@ says 'a was still waiting in line 8, b in line 9'
 says_not 'because'
 check "explain says so too" 0 explain --json t.fence
 says 'a was still waiting in line 8'
-story "a custom lock is never given" 0 'node a\na: acquire l\nlock l custom\n  to acquire:\n    if 1 = 2: hold for 1s'
+story "a custom lock is never given" 1 'node a\na: acquire l\nlock l custom\n  to acquire:\n    if 1 = 2: hold for 1s'
 says 'a was still waiting in line 5'
 for lock in 'central ttl 9s permits 2' 'zookeeper permits 2'; do
     printf 'fencepost 2\nlock l %s\nnode a b c\nuntil 1m\nc:\n  wait 1s\n  acquire l\n' "$lock" >t.fence
@@ -61,13 +61,13 @@ done
 story "neither is a wrong type" 2 "$rule always: expect not db/x > 0s"
 says '(db/x is 0, and the right side is 0s)'
 story "a rule can allow for none" 0 "$rule always: expect db/x = none or db/x + 1 = 1"
-story "an every line that was never true is undecided" 0 "$rule every 1m: expect db/x = 2"
+story "an every line that was never true is undecided" 4 "$rule every 1m: expect db/x = 2"
 says 'undecided  r: the run ended too early'
 story "one that was true is not" 0 "$rule every 1m: expect a writes"
 says_not undecided
 story "a rule without a line" 0 "$rule [-lease-check] always: expect db/x = 7"
 says 'the rule r was never judged'
-story "a rule without its event" 0 "$rule after a crashes: expect db/x = 7"
+story "a rule without its event" 4 "$rule after a crashes: expect db/x = 7"
 says 'line 9 of the rule r was never judged'
 
 late='lock l central ttl 1s\nnode a\na:\n  acquire l\n  check l\n  wait 5s'
@@ -92,9 +92,10 @@ newer "a stale write without a token" 'violates no-stale-write' \
 says_not 'store-token is on'
 printf '%s\n' 'fencepost 2' 'lock l central ttl 10s' 'node a b' 'a, b:' '  repeat:' '    acquire l' '    work 2s' \
     '    release l' 'net loss 5%' 'until 1h' >soak.fence
-check "an hour without workers gets a warning" 4 run --strict soak.fence
+check "an hour without workers is not judged" 4 run soak.fence
 says 'warn  today  holds, but no worker was left'
 sed "s/^node a b/$(sed -n 's/.*To keep them going, write: //p' out)/" soak.fence >kept.fence
-check "its advice keeps them going" 0 run kept.fence
+check "its advice keeps them going, until two of them overlap" 1 run kept.fence
+says 'two holders are harm'
 says_not 'no worker was left'
 conclude

@@ -39,7 +39,7 @@ printf 'table audit\n  row 1 n 0\nnode reader\nreader: read audit/1 where n = 1\
 check "a program that only reads a table is not among those that wrote nothing" 0 run reader.fence
 says 'note: w1 and w2 were both stopped early by lease-lost, and nothing was written'
 
-check "without all, both work and the mail goes out twice" 0 run -v --without all own.fence
+check "without all, both work and the mail goes out twice" 1 run -v --without all own.fence
 says 'but w1 and w2 were both in the critical section of redis from 30.003s to 60.005s'
 says '"send mail" happened twice (w1 at 60.005s, w2 at 70.006s)'
 says 'write `effect "send mail" key "once"`'

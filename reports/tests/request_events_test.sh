@@ -83,7 +83,7 @@ check "or sentences around its event" 1 run a.fence
 says 'l is granted to w1'
 
 with 's/grants = 1/grants = 0/'
-for command in 0:run 0:explain '1:fuzz -n 5'; do
+for command in 1:run 0:explain '1:fuzz -n 5'; do
     # shellcheck disable=SC2086 # a command with its options
     check "${command#*:} shows that a server refuses everything" "${command%%:*}" ${command#*:} a.fence
     cat err >>out

@@ -107,7 +107,7 @@ check "a window does not claim that longer faults are harmless" 1 fuzz must-be-u
 complains '4.999s to 7.002s is enough'
 check "the length of a fault lies within its window" 1 fuzz longer-jump-is-enough.fence --case bug -j 1
 complains_not '(2ms is enough'
-check "an overlap says that one fault can do harm" 1 fuzz harm-only-with-other-faults.fence --find split-brain --seed 2 -j 1
+check "an overlap says that one fault can do harm" 1 fuzz harm-only-with-other-faults.fence --find single-holder --seed 2 -j 1
 complains 'which does no harm in this run, although a single fault can'
 check "another fault is listed under a rule that its command shows" 1 fuzz also-names-another-rule.fence -n 1500 -j 1
 complains_not 'This violates right-result'
@@ -154,11 +154,13 @@ says_not 'and then'
 check "so does the page" 0 report and-then-comes-first.fence -o pages
 grep -o '<li class="broken">[a-z -]*' pages/and-then-comes-first.html >rules
 begins_with rules '<li class="broken">one-leader-per-term'
-check "an overlap is no split-brain" 1 fuzz correct-design-fails-split-brain.fence --find split-brain -j 1
+check "an overlap is no split-brain" 0 fuzz correct-design-fails-split-brain.fence --find split-brain -n 3000 -j 1
+says 'A harmless overlap of an old and a new holder is not reported'
+check "it is called an overlap if both are asked for" 1 fuzz correct-design-fails-split-brain.fence -n 500 -j 1 \
+    --find split-brain --find single-holder
 begins_with err 'Overlap in case'
-complains '`--find harm` passes a harmless one'
-check "the option that it names passes" 0 fuzz correct-design-fails-split-brain.fence --find harm -n 500 -j 1
-check "a correct lease has no two leaders" 0 fuzz correct-design-fails-split-brain.fence --find two-leaders -n 3000 -j 1 --strict
+check "a search for harm passes it" 0 fuzz correct-design-fails-split-brain.fence --find harm -n 500 -j 1
+check "a correct lease has no two leaders" 0 fuzz correct-design-fails-split-brain.fence --find two-leaders -n 3000 -j 1
 check "an even split has" 1 fuzz and-then-comes-first.fence --case half --find two-leaders -j 1
 begins_with err 'SPLIT-BRAIN'
 check "a file in which nothing leads is refused" 2 fuzz line-never-ran.fence --find two-leaders

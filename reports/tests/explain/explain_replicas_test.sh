@@ -83,7 +83,7 @@ says_not ' 0.004s db.keys changes'
 story "a pause of the programs alone is not one of the replica" polling.fence:programs
 says 'At 15.000s db.1.programs paused for 45s.'
 says 'db.1.programs had stood still since 15.000s.'
-check "the polling of a protocol is no reason" 0 run -v failover_polling.fence
+check "the polling of a protocol is no reason" 4 run -v failover_polling.fence
 says 'because db.1.watchdog switched db.1 off'
 says_not 'a condition refused'
 check "a power-off shows once in the trace" 0 trace failover_polling.fence:watchdog

@@ -42,7 +42,7 @@ for search in 'fuzz -j 1 -n 200' 'exhaust --faults 1'; do
     echo '[c9] until 5m' >>many.fence
     check "$1 gives each case its own limits" 0 "$@" many.fence
     for i in 1 2 3 4 5 6 7 8 9; do says "In case c$i, lines 23 and "; done
-    says "In case c9, each run ended by 5m"
+    says "In case c9, no fault began after 5m"
 done
 
 echo 'case again holds' | cat fenced.fence - >twice.fence
@@ -65,7 +65,7 @@ check "--keep-going names its findings in the verdict" 1 fuzz -j 1 -n 200 -k --s
 says ' in all: no-stale-write by w1'
 check "a shard keeps its limits too" 0 fuzz -j 1 -n 40 -v --shard 1/2 -o shard many.fence
 complains 'line allows'
-check "a missing shard stands beside the verdict" 0 fuzz --merge -o joined shard
+check "a missing shard stands beside the verdict" 4 fuzz --merge -o joined shard
 first_line err 'Nothing found, but shard 2 of 2 is missing.'
 
 { grep -v '^may' writers.fence && printf 'until 25s\nat 500ms: pause w1 for 15s\n'; } |
@@ -102,6 +102,7 @@ a b:
   write db/n n + 1
 may pause a up to 1s
 may crash a up to 1s
+ignore rule one-request
 END
 check "a design that needs no fault has one cell" 0 check -j 1 -o pages counter.fence
 if grep -Eq '^  none +LOST with no fault +safe$' out; then good; else bad "does not say so"; fi

@@ -114,11 +114,12 @@ nothing_half
 # A disk that is full: what was there stays, and nothing half-written beside it.
 name="a full disk"
 mkdir full
-echo '<title>before - Fencepost</title>' >full/x.html
+"$fencepost" report -o earlier lib/two >out 2>err
+sed 's/<title>/&before /' earlier/x.html >full/x.html
 (ulimit -f 8; exec "$fencepost" report -o full lib/two) >out 2>err
 if [ $? -eq 3 ]; then good; else bad "another status"; fi
 complains "cannot write full/x.html: "
-holds full/x.html before
+holds full/x.html '<title>before '
 is_not_there full/index.html
 nothing_half
 
