@@ -210,6 +210,8 @@ static int from_record(struct shrinking *k)
         scenario_set_seed(k->l.scenario, &(uint64_t){r->own_run - OWN_RUN_SEED});
     if (k->is_of_seed || (r->own_run == OWN_RUN_FAILS && finds_break(k, k->target.wanted)))
         return STATUS_GOOD;
+    if (takes_finding(k, r, k->target.goal.rules & k->target.wanted)) /* what --find names comes before other harm */
+        return STATUS_GOOD;
     return takes_finding(k, r, k->target.wanted) ? STATUS_GOOD : complain_whole(k);
 }
 
