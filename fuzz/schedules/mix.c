@@ -73,11 +73,12 @@ static bool wall_clock_is_read(const struct model_plan *p)
 /* The time of a deadline begins again when a fault ends. */
 static ns last_end_for_deadlines(const struct space *sp)
 {
+    const ns end = sp->has_brief_samples ? sp->brief_end.horizon : sp->c.sim.horizon;
     ns longest = 0;
     for (uint32_t i = 0; i < sp->c.model.n_own_lines; i++)
-        if (sp->c.model.own_lines[i].within > longest && sp->c.model.own_lines[i].within < sp->c.sim.horizon)
+        if (sp->c.model.own_lines[i].within > longest && sp->c.model.own_lines[i].within < end)
             longest = sp->c.model.own_lines[i].within;
-    return longest == 0 || sp->c.sim.horizon == NS_NEVER ? NS_NEVER : sp->c.sim.horizon - longest;
+    return longest == 0 || end == NS_NEVER ? NS_NEVER : end - longest;
 }
 
 /* The player has the points of the fault-free run. If there are too many such events, each is as likely to be kept. */
@@ -108,7 +109,9 @@ bool mixer_open(struct mixer *x, struct player *p)
         x->kinds &= ~kinds_with(KIND_STEPS_WALL);
     collect_timers(x);
     p->note_points = true;
+    p->is_brief = p->sp->has_brief_samples; /* as most samples are. Later points would thin out their faults */
     const bool played = player_play(p, NULL) || p->n_points == POINTS_MAX; /* the first points give good weights */
+    p->is_brief = false;
     p->note_points = noted;
     for (uint32_t i = 0; i < p->n_points; i++) {
         const struct choice_point *point = &p->points[i].p;
