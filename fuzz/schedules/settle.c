@@ -365,6 +365,8 @@ bool found_choose_end(const struct scenario *s, uint32_t case_index, struct play
         f->until = until_old_leader_shows(p);
     else if (found_early_end(p) > 0)
         f->until = found_early_end(p);
+    else if (p->found && is_error(c) && p->run->end_ns > p->sp->whole->sim.horizon)
+        f->until = p->sp->c.sim.horizon; /* the error comes while the run settles */
     found_bounds(p, f);
     if (p->found && culprit_bit(c) & RULES_OF_RESULTS && p->run->result.settled_at > 0) {
         f->until = end_after_last_change(p->run);

@@ -5,7 +5,7 @@
 #
 #   find RULE [with N]   a finding breaks RULE, has at most N faults, and replays with `run`
 #   pass                 nothing is found
-#   cut runs short       nothing is found, and the result says that `until` cuts runs short
+#   settle               nothing is found, and the result says that `until` has cut no run short
 #   name line N          the answer says that line N was not tried
 #   error                a run-time error is shown with its line
 # Slow: it runs complete searches.
@@ -29,9 +29,9 @@ judge() { # SEARCH MUST...
     case $2 in
     find) finds "$3" "${5:-64}" $search ;;
     pass) check "$story: $1" 0 $search ;;
-    cut)
+    settle)
         check "$story: $1" 0 $search --json
-        says '"cuts_runs_short":true'
+        says '"cuts_runs_short":false'
         ;;
     name)
         check "$story: $1" 0 $search
@@ -49,7 +49,9 @@ for file in "$tree"/fuzz/stories/*.fence; do
     story=${file##*/}
     cp "$file" .
     file=$story
-    check "$story runs as expected" 0 run "$file"
+    name="$story runs as expected"
+    "$fencepost" run --json "$file" >out 2>err
+    case $? in 0 | 4) says_not '"as_expected":false' ;; *) bad "it fails" ;; esac # 4: only a fault judges some line
     sed -n -e 's/^# search: //p' -e 's/^# must: //p' "$file" >demands
     is_there demands
     while read -r command && read -r must; do

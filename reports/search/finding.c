@@ -330,6 +330,7 @@ static void add_error(struct text *t, const struct finding_told *f)
     struct run shown = *f->player->run;
     shown.fail_line = finding_line(f->target, f->z->culprit);
     outcome_error(t, &f->target->l->file, &shown);
+    text_char(t, '\n');
 }
 
 static bool is_excused(const struct finding_told *f)
