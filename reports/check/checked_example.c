@@ -22,6 +22,7 @@
 #include "reports/verdict/key_events.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/result_words.h"
+#include "scenarios/src/analysis/unsent.h"
 
 #define FAULTS_SHOWN 6
 
