@@ -24,9 +24,10 @@ ask() { # COMMAND FILE FIRST-CASE LAST-CASE
     shrink) show shrink "$2" --case "$3" --steps 1 -o found.fence ;;
     coverage) show coverage "$2" -j 1 --work 2% ;;
     esac
+    case $2 in election.fence) schedules=5000 ;; *) schedules=500 ;; esac # its split-brain needs two faults
     for case in "$3" "$4"; do
         case $1 in
-        fuzz) show fuzz "$2" --case "$case" --rediscover all -j 1 -n 500 --steps 1 -o found.fence ;;
+        fuzz) show fuzz "$2" --case "$case" --rediscover all -j 1 -n $schedules --steps 1 -o found.fence ;;
         exhaust) show exhaust "$2" --case "$case" --rediscover all -k 1 --steps 1 -o found.fence ;;
         check) show check "$2" --case "$case" -j 1 --work 5% ;;
         esac
