@@ -139,6 +139,9 @@ says 'violates single-grant'
 echo 'sometimes: expect a is up and not a is up' >>seeded.fence
 fuzzes "it says what was not judged" 0 SCENARIO="$work/seeded.fence" FIND=owner-releases RUNS=20
 says 'not judged in full: no run made the'
+fuzzes "an open question does not pass" 4 SCENARIO=fuzz/tests/passing/transfer-half-done.fence RUNS=20
+says 'may a transfer stay half done?'
+fuzzes "nor does harm that breaks no rule about data" 1 SCENARIO=fuzz/tests/passing/two-workers-at-once.fence RUNS=20
 if samples; then
     conclude
     exit
