@@ -361,6 +361,17 @@ static enum round_end search_again(const struct case_search *k, struct search_op
     return again.end;
 }
 
+/* If the nodes in C die in every run, no other rule can be judged, and each death takes several new processes. */
+static bool is_worth_searching_again(const struct target *t)
+{
+    if (t->sp->c.model.native == NULL)
+        return true;
+    struct run *r = REPLAY(CASE_COMPILED(t->sp->whole));
+    const bool is_worth = r == NULL || !all_nodes_die(r);
+    run_free(r);
+    return is_worth;
+}
+
 bool policy_prefer_strong(struct case_search *k, struct player *p, struct discovery *d)
 {
     const rule_set wanted = p->wanted, preferred = preferred_rules(&k->target);
@@ -375,7 +386,7 @@ bool policy_prefer_strong(struct case_search *k, struct player *p, struct discov
         good = player_play(p, &d->schedule);
         if (p->found)
             *d = (struct discovery){p->made, p->culprit, p->found_at, d->after, d->arm, d->number};
-        else if (good && how.schedules > 0)
+        else if (good && how.schedules > 0 && is_worth_searching_again(&k->target))
             good = search_again(k, how, d, &k->tried_strong) != ROUND_NO_MEMORY;
     }
     p->wanted = culprit_bit(d->culprit) & preferred ? preferred : wanted;

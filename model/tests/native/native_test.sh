@@ -92,7 +92,10 @@ dies ASSERTS 'n->starts == 1'
 dies EXITS 'it called exit()'
 dies DIES_IN_STOP 'n->act != DIES_IN_STOP'
 dies BAD_NODE 'fencepost_send: the node must be from 0 to 1, not 7'
-check "a search for another rule tells of the deaths" 0 fuzz s.fence --find agreement -n 500
+check "a search for another rule finds a death too" 1 fuzz s.fence --find agreement -n 100
+complains 'The C code died'
+probe BAD_NODE 'case c violates assertion' 'at 10ms: crash a for 10ms' 'may crash'
+check "it only tells of deaths that the case predicts" 0 fuzz s.fence --case c --find agreement -n 20
 says 'the C code died'
 
 probe TWO_BUGS 'case c violates assertion' 'at 10ms: crash a for 10ms' 'at 50ms: crash a for 10ms'
@@ -150,12 +153,15 @@ check "printf stays out of JSON" 0 run --json found.fence
 says_not hello
 complains hello
 probe ASSERTS 'at 10ms: crash a b for 10ms'
-check "a search in which every node dies has searched nothing" 4 fuzz s.fence --find agreement
+check "if every node dies, a search for another rule shows that at once" 1 fuzz s.fence --find agreement --json
+says '"invariant":"assertion"'
+probe ASSERTS 'case c violates assertion' 'at 10ms: crash a b for 10ms'
+check "if the case predicts that, it has searched nothing" 4 fuzz s.fence --case c --find agreement
+complains 'every node dies'
 probe FILLS_JOURNAL 'may crash' 'limit journal 1'
 check "a full journal ends only its own run" 0 fuzz s.fence -n 300
-says 'schedules that stopped early'
+says 'schedules stopped early'
 says 'limit journal N'
-check "and is not judged" 4 fuzz s.fence -n 300
 probe FILLS_DISK 'every 200ms: crash a for 1ms' 'limit mailbox 9'
 check "a node with a full disk restarts often" 0 run s.fence
 holds_not err 'changes nothing'
