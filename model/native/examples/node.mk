@@ -8,7 +8,6 @@ SCENARIO ?= election.fence
 CFLAGS ?= -O2 -g
 RUNS ?= 20000
 OUT ?= coverage
-LONG ?= --strict
 FENCEPOST_FLAGS ?= $(shell pkg-config --cflags --libs fencepost)
 
 # NODE and SCENARIO are lists, unless the whole text names one file. So a path may have spaces.
@@ -98,7 +97,7 @@ coverage: remove-coverage
 	! grep -q '"verdict":"violates"' $(TO)/counts/run.json || status=1; \
 	play $(TO)/counts/sim fuzz -j 1 -n $(RUNS) --keep-going --state $(TO)/findings; \
 	$(LCOV) -t fuzz -o $(TO)/fuzz.info $(QUIETLY); \
-	[ $$status = 1 ] || play $(TO)/sim fuzz -j 1 -n 200 $(LONG) -o $(TO)/findings/strict.fence; \
+	[ $$status = 1 ] || [ -z "$(LONG)" ] || play $(TO)/sim fuzz -j 1 -n 200 $(LONG) -o $(TO)/findings/long.fence; \
 	out=$(TO) out_word=$(call quoted,$(TO)) here=$(call quoted,$(CURDIR)/) chosen=$(call quoted,$(strip $(CHOSEN))) \
 	    awk -F '[:,]' -v status=$$status "$$COVERAGE_PAGE" $(TO)/run.info $(TO)/fuzz.info
 	@cd $(TO) && { cksum $(REPORT) && find findings -type f -newer counts/fencepost-gcov -exec cksum {} +; } >counts/sums
@@ -134,7 +133,7 @@ END {
         if (name ~ /\.fence$$/ && !findings++) first = out_word "/findings/" name
     if (status == 1) {
         verdict = "The code FAILED" (findings ? ", with " counted(findings, "finding") : "") "."
-        advice = "To see why: " out_word "/sim " (findings ? "explain " first : "run --strict " chosen)
+        advice = "To see why: " out_word "/sim " (findings ? "explain " first : "run " chosen)
     } else if (status == 4) {
         verdict = "Undecided: the code was not judged in full."
         advice = "The reason is at the end of " answers

@@ -87,7 +87,7 @@ has lcov && for lcov in "$(command -v lcov)" "$PKG_CONFIG_PATH/lcov-newest/usr/b
     ls 'my copy/findings' >out
     says mine.state
     says copy.of.fence
-    says_not strict.fence
+    says_not long.fence
     rm -r 'my copy'
     echo mine >'my out/answers.txt'
     MAKEFLAGS='' make -s coverage OUT='my out' >out 2>err
