@@ -88,7 +88,7 @@ says "compare                   2        2"
 sed '/if n = none/d' sales.fence >wrong.fence
 check "gates shows the error of a case that cannot run" 2 gates --case fixed -j 1 wrong.fence
 complains "wrong.fence:13: error: a value is none"
-sed 's/if n = none/[compare] &/' sales.fence >wrong.fence
+sed_lines 's/if n = none.*/[compare] &\n  [start-a-little-later] &/' sales.fence >wrong.fence
 check "nor does it call a case safe that cannot run without its safeguards" 0 gates --case fixed -j 1 wrong.fence
 says "With every safeguard off, the case cannot run."
 
