@@ -46,9 +46,10 @@ w1, w2:
   complete job
 at end: expect effect "batch done" once
 END
-check "a side effect of the last job of a batch belongs to no job" 0 run --strict batch.fence
+check "a side effect of the last job of a batch belongs to no job" 0 run batch.fence
 sed 's/if b.left = 0/if b.left <= 1/; /^at end/d' batch.fence >each.fence
-check "an effect of each job still names its job" 0 run each.fence --only 'after w2 effects: crash w2'
+check "an effect of each job still names its job" 4 run each.fence --only 'after w2 effects: crash w2'
+says 'the side effect "batch done" for "short" happened 1 time'
 says_not 'wrong'
 check "the batch's effect still must not be missing" 1 check batch.fence -j 1
 says '"batch done" happened 0 times, not 1'
@@ -158,11 +159,12 @@ a, b:
   write db/x me
   release m
 END
-check "a search that fails begins with what it has found" 1 fuzz -j 1 fenced.fence --find split-brain
+check "a fenced lease has no split-brain" 0 fuzz -j 1 -n 2000 fenced.fence --find split-brain
+says '`--find single-holder`'
+check "a search that fails begins with what it has found" 1 fuzz -j 1 -n 2000 fenced.fence --find split-brain --find single-holder
 head -n 1 err >first
 holds first 'Overlap in case fenced: a and b both believed'
-complains '`--find harm` passes a harmless one'
-check "the option that it names passes" 0 fuzz -j 1 -n 2000 fenced.fence --find harm
+check "a search for harm passes it" 0 fuzz -j 1 -n 2000 fenced.fence --find harm
 
 cat >cleaner.fence <<'END'
 fencepost 2
@@ -181,7 +183,7 @@ cleaner:
   repeat every 2s:
     delete all log where id < 5
 END
-check "a search that cannot afford its reference runs goes on, and says so" 0 fuzz cleaner.fence -j 1 -n 2000
+check "a search that cannot afford its reference runs goes on, and says so" 4 fuzz cleaner.fence -j 1 -n 2000
 played 2,000
 says 'too many orders to compare with'
 sed 's/<= 9/<= 5/' cleaner.fence >tight.fence
@@ -194,7 +196,7 @@ check "it still judges the other rules" 1 fuzz tight.fence -j 1 -n 2000
         '    work 10s' '    update acc/x set n n + 1' '    complete job' '    on failure: go on' \
         'at 10.004s: crash a for 1s'
 } >thirty.fence
-check "the result of thirty jobs is compared" 0 run thirty.fence
+check "the result of thirty jobs is compared" 1 run thirty.fence
 says 'acc/x.n ends as 31, not 30'
 
 for file in "$tree"/scenarios/classic/*.fence; do

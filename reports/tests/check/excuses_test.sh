@@ -29,7 +29,7 @@ done
 
 printf '%s\n' 'fencepost 2' 'queue jobs lease 30s' '  job "top-up"' 'store bank balance 100' 'node w' 'w:' \
     '  claim jobs as job' '  read bank/balance as b' '  write bank/balance b + 10' '  complete job' >twice.fence
-check "a job does not merely wait if the next worker would repeat its work" 0 run twice.fence --json \
+check "a job does not merely wait if the next worker would repeat its work" 4 run twice.fence --json \
     --only 'before w completes: drop w -> jobs'
 says '"severity":"half-done","excuses":[]'
 

@@ -10,6 +10,7 @@ node a b
 until 10s
 may pause up to 500ms
 at most 1 pause
+ignore rule any-start-time
 a:
   lead
   repeat every 1s:

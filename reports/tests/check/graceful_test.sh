@@ -41,7 +41,7 @@ says "one exception in a job"
 
 printf 'fencepost 2\nnode a b\na:\n  work 1s\n  on sigterm: go on\nb:\n  effect "x"\n  work 1s\nmay not crash\n' >one.fence
 echo 'always: expect effect "x" at most once' >>one.fence
-check "unasked, a node without a handler is not deployed" 0 check one.fence
+check "unasked, a node without a handler is not deployed" 4 check one.fence
 says "such as b, were not deployed"
 says "had 30s from"
 echo 'may also deploy b' >>one.fence

@@ -28,14 +28,13 @@ says "--only 'start deposit at 1s'"
 says 'each worker in turn had every start time, up to'
 check "JSON has the bound of the starts" 4 check design.fence -j 1 --json
 says_not '"start_bound_ns":null'
-check "fuzz mentions such harm" 0 fuzz design.fence -j 1 -n 100000
-says 'Some runs fail only because a worker starts late'
-check "and counts it with --strict" 1 fuzz design.fence -j 1 -n 100000 --strict
+check "fuzz finds such harm" 1 fuzz design.fence -j 1 -n 100000
 complains 'deposit starts'
 echo 'ignore rule any-start-time' >>design.fence
 check "one line confirms the order" 0 check design.fence -j 1 --strict=safe
+check "also for fuzz" 0 fuzz design.fence -j 1 -n 5000
 
-check "a late producer is no harm for fuzz" 0 fuzz "$designs/late-producer.fence" -j 1 -n 5000 --strict
+check "a late producer is no harm for fuzz" 0 fuzz "$designs/late-producer.fence" -j 1 -n 5000
 says_not 'starts late'
 check "nor are the further rounds after a late start" 0 fuzz "$designs/count-of-rounds.fence" -j 1 -n 5000
 
