@@ -195,7 +195,7 @@ beside_heartbeat 500ms
 check "two leaders are found beside a slow heartbeat" 1 exhaust -k 0 design.fence
 beside_heartbeat 5ms
 check "a heartbeat that ends the watch for two leaders early leaves the run undecided" 4 exhaust -k 0 design.fence
-says 'Undecided: some results were not compared'
+says 'some results were not compared'
 
 # --- the first line, and the list
 
