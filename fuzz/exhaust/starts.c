@@ -8,6 +8,10 @@
 #include "fuzz/schedules/order.h"
 #include "fuzz/schedules/phases.h"
 
+#define GLANCE_SHARE 16 /* a sweep that cannot complete the proof gets one such part of the budget */
+
+static uint64_t glance_of(uint64_t limit) { return (limit + GLANCE_SHARE - 1) / GLANCE_SHARE; }
+
 static bool is_over(const struct explored *out)
 {
     return out->found || out->end == EXPLORE_STOPPED || out->end == EXPLORE_NO_MEMORY;
@@ -19,6 +23,10 @@ static struct explored sweep(struct space *sp, struct explore_options o, uint16_
     struct explored swept;
     o.start = start_step(sp, process, most);
     o.least_start = least;
+    if (sp->open_starts != 0 || sp->seen & SEEN_NOT_COMPARED) {
+        o.work = glance_of(o.work);
+        o.steps = glance_of(o.steps);
+    }
     explore(sp, &o, &swept);
     all->schedules += swept.schedules;
     all->states += swept.states;
