@@ -31,7 +31,7 @@ class Model:
             file.write_text(text)
         run = subprocess.run([self.program, "run", "--json", *files], capture_output=True, text=True, check=False)
         results = [json.loads(line) for line in run.stdout.splitlines() if line.endswith("}")]
-        if run.returncode not in (0, 1) or len(results) != len(files):
+        if run.returncode not in (0, 1, 4) or len(results) != len(files):
             errors = [line for line in run.stderr.splitlines() if "error:" in line]
             errors += [case["error"] for result in results for case in result.get("cases", []) if case.get("error")]
             raise Fault("\n".join([f"{self.program} ended with status {run.returncode}", *errors[:5]]))

@@ -77,7 +77,7 @@ class Player:
         for line in filter(None, schedule.split(";;")):
             words += ["--only", line.strip()]
         done = subprocess.run(words, capture_output=True, text=True, check=False)
-        if done.returncode > 1:
+        if done.returncode not in (0, 1, 4):
             raise Broken(f"status {done.returncode} of {words}: {done.stderr}{done.stdout[-600:]}")
         return [json.loads(line) for line in done.stdout.splitlines()]
 

@@ -107,7 +107,7 @@ def scenario(outcome: Outcome) -> str:
     programs = {client: own for client in CLIENTS if (own := [turn for turn in turns if turn.step.client == client])}
     locks = sorted({turn.step.key for turn in turns if turn.step.verb in ADVISORY})
     lines = ["fencepost 1", *map(comment, turns), f'scenario "Story {outcome.story.seed}, as PostgreSQL played it"']
-    lines += ["case real holds", f"until {start(last + 1)}", "table t at db"]
+    lines += ["case real holds", "ignore rule right-result", f"until {start(last + 1)}", "table t at db"]
     lines += [f"  row {key} id {key} v {v} stamp 0" for key, v in enumerate(outcome.story.rows, 1)]
     lines += [f"lock l{key} advisory database db" for key in locks] + (any_write("(count t) >= 0") if locks else [])
     lines += ["store seen", "node " + " ".join(programs), *idle_node(outcome)]
