@@ -17,3 +17,14 @@ sampled() {
     check "no sample breaks the case $2 of ${1#"$tree"/}" 0 fuzz -j 1 --seed 1 -n "${3:-1000}" --case "$2" "$1"
     says 'Nothing found'
 }
+
+# unbroken FILE CASE: the same, but the search may ask questions. An incident has no line for a step that fails.
+unbroken() {
+    name="no sample breaks the case $2 of ${1#"$tree"/}"
+    "$fencepost" fuzz -j 1 --seed 1 -n 1000 --case "$2" "$1" >out 2>err
+    case $?:$(head -n 1 out) in
+    0:*) says 'Nothing found' ;;
+    4:'UNDECIDED, '*) says 'Nothing else found' && says_not 'Undecided:' ;;
+    *) bad "it finds something, or is undecided" ;;
+    esac
+}

@@ -26,7 +26,7 @@ cures() {
 searched=0
 for file in "$tree"/scenarios/incidents/*.fence; do
     for cure in $(cures "$file"); do
-        sampled "$file" "$cure"
+        unbroken "$file" "$cure"
         searched=$((searched + 1))
     done
 done
