@@ -169,6 +169,9 @@ check "-o makes no folder" 3 fuzz open.fence -o new/er/broken.fence
 complains 'there is no folder new/er'
 if [ ! -e new ]; then good; else bad "made a folder"; fi
 echo kept >target && ln -s target link
+check "-o through a link to a file of the user's" 2 fuzz open.fence -o link
+holds target kept
+: >target
 check "-o through a link" 1 fuzz open.fence -o link
 if [ -L link ] && cmp -s target broken.fence; then good; else bad "the link was replaced"; fi
 mkfifo pipe && { cat pipe >piped & }
@@ -229,11 +232,11 @@ fi
 
 # Signs are looked for where they are asked for.
 check "a sign is no harm" 0 fuzz fenced.fence -n 1000
-check "split-brain" 1 fuzz fenced.fence --find split-brain
-says 'case fenced violates single-'
-reads_back
-check "one invariant alone" 0 fuzz open.fence --find token-order -n 1000
+check "a harmless overlap is no split-brain" 0 fuzz fenced.fence --find split-brain -n 1000
+check "one invariant alone" 0 fuzz fenced.fence --find token-order -n 1000
 says 'Nothing found'
+check "other harm still counts" 1 fuzz open.fence --find token-order -n 1000
+says 'violates no-stale-write by '
 check "one sign alone" 1 fuzz fenced.fence --find single-actor
 says 'violates single-actor by '
 reads_back
@@ -258,7 +261,7 @@ for i in 1 2 3; do
 done
 check "shards, merged in any order" 0 fuzz --merge shard2 shard3 shard1 shard2
 if cmp -s out whole; then good; else bad "not the record of all samples"; fi
-check "two of three shards" 0 fuzz --merge shard1 shard3
+check "two of three shards" 4 fuzz --merge shard1 shard3
 if cmp -s out whole; then bad "all the same"; else good; fi
 check "a shard finds, and goes on to the next case" 1 fuzz turned.fence -n 600 --shard 1/1
 complains 'violation of no-stale-write in case open'
@@ -274,8 +277,11 @@ check "a record with other options" 2 shrink turned.fence found --case open --wi
 complains 'found: this shard has another case or other options. Use those of its search'
 check "a record without a finding" 2 shrink fenced.fence whole
 complains 'case fenced breaks nothing, so there is nothing to shrink'
-check "a record's finding that is not looked for" 2 shrink turned.fence found --case open --find single-grant
-complains 'case open breaks nothing that --find names'
+check "a record's harm counts, whatever is looked for" 0 shrink turned.fence found --case open --find single-grant
+says 'violates no-stale-write by '
+check "a shard with a harmless overlap" 1 fuzz fenced.fence -n 600 --find single-actor --shard 1/1 -o overlap
+check "a record's finding that is not looked for" 2 shrink fenced.fence overlap --find single-grant
+complains 'case fenced breaks nothing that --find names'
 check "one shard's record of a case without its own faults" 1 fuzz "$tree/scenarios/seeds/f1-paused-leader.fence" \
     --case fenced --without store-token --rediscover kinds -n 600 --shard 1/1 -o stripped
 check "its finding as a scenario" 0 shrink "$tree/scenarios/seeds/f1-paused-leader.fence" stripped \
@@ -487,7 +493,8 @@ cp exhausted.fence out
 reads_back
 check "exhaust -o where it cannot be written" 3 exhaust open.fence -o open.fence/x
 prints_nothing
-check "exhaust looks for split-brain" 1 exhaust fenced.fence --find split-brain
+check "exhaust passes a harmless overlap as no split-brain" 0 exhaust fenced.fence --find split-brain
+check "exhaust looks for an overlap" 1 exhaust fenced.fence --find single-actor
 reads_back
 check "exhaust rediscovers" 1 exhaust paused.fence --case open --rediscover kinds --faults 1
 says ' violates no-stale-write by w1'
@@ -602,7 +609,7 @@ for command in fuzz exhaust; do
     wrong "tll" $command open.fence --set tll=5s
     check "help on $command" 0 $command --help
     says "fencepost $command FILE"
-    says '  4  undecided: the search is incomplete, or something was not judged'
+    says '  4  undecided: a question is open, the search is incomplete, or something was not judged'
     silent
 done
 check "a case whatever it says" 1 fuzz paused.fence --case open

@@ -3,6 +3,7 @@
 #
 # orders_test.sh: the searches vary the orders that the model takes from the declarations, or say that they did not.
 # Each file of orders/ has a bug that needs a certain order of the nodes. Its `# also as:` line has that order.
+# shellcheck disable=SC2016 # the program prints backquotes
 . sim/tests/outside.sh
 
 design() { printf '%s\n' 'fencepost 2' "$@" >design.fence; }
@@ -11,6 +12,7 @@ like() {
     shift 2
     printf '%s\n' "$@" >>design.fence
 }
+fixes_starts() { echo 'ignore rule any-start-time' >>design.fence; }
 
 # Both searches find the bug, and each finding replays.
 is_found() {
@@ -49,7 +51,10 @@ is_found 'watchers whose own net lines have equal delays'
 like tied-watchers '' 'net a - t delay 1ms' 'net b - t delay 1001us'
 check 'unequal delays fix the order, however small the difference' 4 check design.fence -j 1
 says 'UNDECIDED, one question: do the workers always start when the file says? Apart from that, no single fault'
-check 'also for fuzz' 0 fuzz design.fence -j 1 -n 5000
+check 'fuzz shows the other start, and the line that rules it out' 1 fuzz design.fence -j 1 -n 5000
+complains 'add the line `ignore rule any-start-time`'
+fixes_starts
+check 'with that line, fuzz keeps the order too' 0 fuzz design.fence -j 1 -n 5000
 
 like tied-timestamps '/expect/s/"b"/"nobody"/'
 check 'check names the orders that a timestamp can undo' 0 check design.fence -j 1
@@ -160,6 +165,7 @@ like broadcast 's/  send others "commit"/  send backup "commit"\
   send member "commit"/'
 check 'two send steps keep their order' 4 check design.fence -j 1
 says 'UNDECIDED, one question: do the workers always start when the file says? Apart from that, no single fault'
+fixes_starts
 check 'also for fuzz' 0 fuzz design.fence -j 1 -n 5000
 
 like broadcast-in-a-loop 's/  for peer in others: send .*/  for peer in others:\
@@ -167,6 +173,7 @@ like broadcast-in-a-loop 's/  for peer in others: send .*/  for peer in others:\
     wait 1ms/'
 check 'check names a loop whose order it cannot vary' 4 check design.fence -j 1
 says 'other orders of the nodes in line 9'
+fixes_starts
 check 'and so does fuzz' 0 fuzz design.fence -j 1 -n 2000
 cat err >>out && says 'other orders of the nodes in line 9'
 conclude

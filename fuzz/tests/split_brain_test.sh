@@ -31,28 +31,34 @@ primary, standby:
 at 1s: cut primary - active
 END
 both='primary and standby both believed that they held active from 10.006s to'
+check "a fenced lease passes, although its own run has an overlap" 0 fuzz cut.fence --find split-brain -n 300 -j 1
+says 'To look for one, use `--find single-holder`'
 for search in fuzz exhaust; do
-    finds "$search: the file's own run is the finding" "$both" $search cut.fence
+    finds "$search: the file's own run is the finding" "$both" $search cut.fence --find single-holder
     complains '; no data was harmed in this run'
     cp out found.fence
     check "and it replays" 0 run found.fence
     finds "$search: the harm is named" "$both" $search cut.fence --case today
+    complains ', and both wrote storage/state'
+    complains 'It violates no-stale-write'
+    finds "$search: also beside the overlap" "$both" $search cut.fence --case today --find single-holder
     complains ', and both wrote storage/state; no-stale-write broke at 16.014s'
 done
 check "the own run is the finding for any rule" 1 fuzz cut.fence --find single-holder --find token-order
 says 'violates single-holder by standby'
-check "JSON has the sentence" 1 fuzz cut.fence --find split-brain --json
+set -- cut.fence --find split-brain --find single-holder
+check "JSON has the sentence" 1 fuzz "$@" --json
 says '"calm":"single-actor"'
 says "\"split_brain\":\"$both"
-finds "a folder gets the finding" "$both" fuzz cut.fence --state kept
+finds "a folder gets the finding" "$both" fuzz cut.fence --find single-holder --state kept
 is_there kept/fenced.single-actor.fence
 for attempt in first second; do
-    check "the $attempt search that keeps going counts it" 1 fuzz cut.fence --find split-brain --state all --keep-going -n 50 -j 1
+    check "the $attempt search that keeps going counts it" 1 fuzz "$@" --state all --keep-going -n 50 -j 1
     says '2 findings in all: single-actor by primary, single-holder by standby'
 done
-check "a shard has it" 1 fuzz cut.fence --find split-brain --shard 1/2 -n 40 -j 1 -o shard
+check "a shard has it" 1 fuzz "$@" --shard 1/2 -n 40 -j 1 -o shard
 check "and so has the merged search" 1 fuzz --merge shard
-check "which shrinks to it" 0 shrink cut.fence shard --find split-brain
+check "which shrinks to it" 0 shrink "$@" shard
 complains "$both"
 
 finds "two primaries" 'db.1 and db.3 were both primaries from 20.002s to 50.002s, and both confirmed writes' \
@@ -153,22 +159,29 @@ spare:
     [listens deaf] send main "beat"
 may cut
 END
-stays='but the old leader does not step down once the faults are over'
+stays() {
+    if grep -Eq 'the old leader does not step down once|both still lead and work, long after' err; then
+        good
+    else
+        bad "does not say that the old leader stays"
+    fi
+}
 for search in 'fuzz -j 1 -n 1000' 'exhaust --faults 1'; do
     # shellcheck disable=SC2086
     check "$search: an old leader may hear of the new term after \`until\`" 0 $search stays.fence --case listens --find split-brain
     for mistake in deaf told-once; do
         # shellcheck disable=SC2086
         finds "$search: an old leader that stays is found ($mistake)" '' $search stays.fence --case $mistake -o stayed.fence
-        complains "$stays"
+        stays
         holds stayed.fence ' for '
     done
 done
 check "and it is still one when shrunk" 0 shrink stayed.fence --find split-brain
-complains "$stays"
+stays
 { sed '/^may cut/d' stays.fence; echo 'at 0s: cut main - spare for 20s'; echo 'may duplicate'; } >late.fence
 finds "a fault outlasts \`until\`" '' fuzz late.fence --case deaf -o stayed.fence
-complains 'to the end of the run at 25.000s'
+complains 'to the end of the run at 24.000s'
+stays
 { sed 's/^node .*/& idle/' stays.fence; echo 'at 0s: crash idle'; } >down.fence
 finds "a node that the file crashes for good excuses nothing" '' fuzz down.fence --case deaf
 { sed '/^may cut/d; s/^until 6s/until 20s/' stays.fence; cat <<'END'; } >both.fence
@@ -180,7 +193,7 @@ a, b:
   work 5s
 at 0s: cut main - spare for 4s
 END
-check "an old leader does not hide two holders of a lock" 1 fuzz both.fence --case listens --find split-brain
+check "an old leader does not hide two holders of a lock" 1 fuzz both.fence --case listens --find split-brain -n 1000
 
 check "list knows the word" 0 list split-brain
 says one-leader-per-term

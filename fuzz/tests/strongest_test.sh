@@ -7,7 +7,8 @@
 . sim/tests/outside.sh
 
 write_lock() { # LOCK WORKERS SAFEGUARDS
-    printf '%s\n' 'fencepost 2' "case c $3" "lock l $1 ttl 10s" 'store db' 'node a b' 'until 30s' 'a, b:'
+    printf '%s\n' 'fencepost 2' "case c $3" "lock l $1 ttl 10s" 'store db' 'node a b' 'until 30s' \
+        'ignore rule same-ending' 'a, b:' # both workers may end with a failed write
     case $2 in
     once) printf '  %s\n' 'acquire l' 'work 3s' 'write db/x me' 'release l' ;;
     loop) printf '  %s\n' 'repeat:' '  acquire l' '  write db/x me' '  wait 3s' '  release l' ;;
@@ -16,6 +17,13 @@ write_lock() { # LOCK WORKERS SAFEGUARDS
 }
 is_strong() { grep -Eq '("invariant":"|Found a violation of )(single-grant|one-leader-per-term)' "$1"; }
 shows_strong() { if is_strong "$1"; then good; else bad "no split-brain comes first"; fi; }
+shows_only_overlap() { # STATUS with|without: the token makes an overlap harmless
+    case "$1 $2" in
+    '0 with') good ;;
+    '1 without') says '"invariant":"no-stale-write"' ;;
+    *) bad "status $1" ;;
+    esac
+}
 search='fuzz lock.fence -j 1 -n 5000 --json'
 
 locks=0 double_grants=0
@@ -30,14 +38,19 @@ for voters in 1 2 3 4 5 6; do
                 if samples && [ $((locks % 17)) -ne 4 ]; then continue; fi
                 write_lock "$lock" $workers '' >lock.fence
                 set -- --$token store-token ${lacks:+--without $lacks}
-                check "$lock, workers that $workers, $*" 1 $search --find split-brain "$@"
-                if [ -z "$lacks" ]; then
-                    says '"no_strong_rule_in":5000'
-                elif is_strong out; then
+                name="$lock, workers that $workers, $*"
+                "$fencepost" $search --find split-brain "$@" >out 2>err
+                status=$?
+                if [ -n "$lacks" ] && is_strong out; then
                     double_grants=$((double_grants + 1))
-                else
-                    check "$name: no double grant is hidden" 0 $search --find single-grant "$@"
+                    if [ $status -eq 1 ]; then good; else bad "status $status, not 1"; fi
+                    continue
                 fi
+                shows_only_overlap $status $token
+                [ -n "$lacks" ] || continue
+                name="$name: no double grant is hidden"
+                "$fencepost" $search --find single-grant "$@" >out 2>err
+                shows_only_overlap $? $token
             done
         done
     done
@@ -75,11 +88,13 @@ write_lock central once '' >correct.fence
 check "a harmless overlap does not hide harm" 1 fuzz correct.fence --find split-brain -n 200 --without store-token --json
 says '"severity":"harm"'
 echo 'before a writes db/x: pause a for 20s' >>correct.fence
-check "an overlap says so, and that it is harmless" 1 fuzz correct.fence --find split-brain -n 200 --with store-token
+set -- fuzz correct.fence --find split-brain -n 200
+check "a harmless overlap in the file's own run passes" 0 "$@" --with store-token
+check "an overlap that is asked for says that it is harmless" 1 "$@" --find single-holder --with store-token
 complains 'Overlap in case c'
 complains 'and no harm was seen'
 complains '200 further schedules had no split-brain (single-grant)'
-check "or that it is not" 1 fuzz correct.fence --find split-brain -n 200 --without store-token
+check "one that does harm says so" 1 "$@" --without store-token
 complains 'Overlap in case c'
-complains 'no-stale-write broke at'
+complains 'It violates no-stale-write'
 conclude

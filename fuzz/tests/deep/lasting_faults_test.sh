@@ -98,7 +98,7 @@ copier 'may crash a b up to 1s' 'may not crash a'
 check "what may not removes is not reported as untried" 0 exhaust s.fence --faults 1
 says_not 'some of the faults'
 copier 'case one' 'case two' 'may hang-disk z'
-check "the fault of a disk that nobody uses gives no plain SAFE" 1 check --strict=safe s.fence
+check "the fault of a disk that nobody uses gives no SAFE" 4 check s.fence
 complains 'this fault does nothing'
 beats 'may crash b' 'at most 1 of pair lost' 'at 100ms: cut b - w' 'at 200ms: heal' 'at 2s: cut a - w'
 check "a cut after the last heal counts as a loss" 0 fuzz s.fence -n 300

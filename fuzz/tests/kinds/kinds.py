@@ -151,7 +151,7 @@ class Design:
 
     def shards(self) -> str:
         parts = [self.ask(f"fuzz {self.own} --shard {i}/2 -o {i}.shard", suggests=True).returncode for i in (1, 2)]
-        r = self.ask("fuzz --merge --strict 1.shard 2.shard -o merged", suggests=1 in parts)
+        r = self.ask("fuzz --merge 1.shard 2.shard -o merged", suggests=1 in parts)
         self.expect(r.returncode == max(parts), "the shards disagree", r)
         return self.shrink(f"{self.own} merged", "merged.fence") if r.returncode == 1 else self.answer(r)
 
@@ -159,7 +159,7 @@ class Design:
         """The options turn the other case into this one, so the suggested command needs them."""
         safeguard = re.findall(r"case fixed with (\S+)", (self.folder / self.file).read_text())[0]
         other = "fixed --without" if self.case == "bug" else "bug --with"
-        return self.answer(self.ask(f"fuzz {self.file} --case {other} {safeguard} --strict --shard 1/1 -o 'a b'", True))
+        return self.answer(self.ask(f"fuzz {self.file} --case {other} {safeguard} --shard 1/1 -o 'a b'", True))
 
     def check(self) -> str:
         r = self.ask(f"check {self.own}" + self.budget("check"))
@@ -198,7 +198,6 @@ COMMANDS: dict[str, Callable[[Design], str]] = {
     "report": Design.report,
     "shrink": lambda d: d.shrink(d.with_faults(), "shrunk.fence"),
     "fuzz": lambda d: d.search("fuzz", "fuzzed.fence"),
-    "strict": lambda d: d.search("fuzz --strict", "strict.fence"),
     "state": Design.state,
     "shards": Design.shards,
     "options": Design.shard_with_options,

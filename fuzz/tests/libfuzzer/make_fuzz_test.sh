@@ -136,8 +136,8 @@ printf '%s\n' 'fencepost 2' 'case c without durable-grant' 'lock l central ttl 1
     '  work 3s' '  release l' 'at 1s: pause a for 20s..21s' >seeded.fence
 fuzzes "the overlap of the file's seed does not hide a double grant" 1 SCENARIO="$work/seeded.fence" FIND=split-brain
 says 'violates single-grant'
-echo 'sometimes: expect a is up and not a is up' >>seeded.fence
-fuzzes "it says what was not judged" 0 SCENARIO="$work/seeded.fence" FIND=owner-releases RUNS=20
+printf '%s\n' 'fencepost 2' 'store db' 'node a' 'a: write db/x 1' 'sometimes: expect a is up and not a is up' >never.fence
+fuzzes "it does not pass what was not judged" 4 SCENARIO="$work/never.fence" RUNS=20
 says 'not judged in full: no run made the'
 fuzzes "an open question does not pass" 4 SCENARIO=fuzz/tests/passing/transfer-half-done.fence RUNS=20
 says 'may a transfer stay half done?'

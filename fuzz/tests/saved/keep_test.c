@@ -493,7 +493,9 @@ TEST("a state that was cut short, changed anywhere, or is of another case or sea
     CHECK_EQ(load_with(&k, &w, wanted), KEEP_NONE);
     keep_some(&k, &w, 2);
     CHECK_EQ(load_with(&k, &w, wanted), KEEP_OK);
-    CHECK_EQ(load_with(&k, &w, 1), KEEP_OTHER_INVARIANTS);
+    w.space->keyed ^= RULE_BIT(INV_SINGLE_GRANT);
+    CHECK_EQ(load_with(&k, &w, wanted), KEEP_OTHER_INVARIANTS);
+    w.space->keyed ^= RULE_BIT(INV_SINGLE_GRANT);
     char *bytes = whole_file(in_folder("checked.state"), &n);
     put_file(in_folder("unchecked.state"), bytes, n);
     CHECK_EQ(load_with(&k, &other, wanted), KEEP_OTHER_SCENARIO);

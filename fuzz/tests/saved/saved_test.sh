@@ -42,6 +42,14 @@ keeps_counts() {
 }
 counts_of_answer() { grep -oE '"(runs|handovers|decided|other_first_decider|single|swarm|guided|branch|unseat)":[0-9]+' out; }
 
+# opens NAME ARGUMENT...: whatever the search then finds or asks, it is not refused.
+opens() {
+    name=$1
+    shift
+    "$fencepost" "$@" --steps 1 --time 100ms >out 2>err
+    case $? in 0 | 1 | 4) good ;; *) bad "it does not open" ;; esac
+}
+
 first_case() { awk '$1 == "case" { print $2; exit }' "$1"; }
 
 for release in fbe1da6 f8255ad 4284c17; do
@@ -68,8 +76,8 @@ for release in fbe1da6 f8255ad 4284c17; do
     check "an old search for other rules is refused" 2 "$@"
     check "an unfinished search of $release counts from the start" 0 "$@" --find token-order -n 1 --json
     says '"schedules":1,'
-    check "it goes on" 0 "$@" --find token-order -n 200 --json
-    says '"schedules":200,'
+    check "it goes on" 0 "$@" --find token-order -n 8 --json
+    says '"schedules":8,'
 done
 
 take 5ffbf8b6
@@ -83,8 +91,8 @@ says '1 finding in situation: pause:between-check-and-act'
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
 check "an unfinished search of 5ffbf8b6 counts from the start" 0 "$@" -n 1
 says '"schedules":1,'
-check "it goes on" 0 "$@" -n 200
-says '"schedules":200,'
+check "it goes on" 0 "$@" -n 8
+says '"schedules":8,'
 shards_merge 5ffbf8b6 'line before w1 writes ledger: pause w1 for 17.743s'
 
 take 56c4087a
@@ -120,7 +128,10 @@ for file in findings/*.fence situation/*.fence paxos/*.fence; do same "$file" "$
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
 check "an unfinished search of 4dfad4c6 counts from the start" 0 "$@" -n 1
 says '"schedules":1,'
-check "it goes on" 0 "$@" -n 200
+check "it goes on" 0 "$@" -n 8
+says '"schedules":8,'
+set -- fuzz "$released/../e6c233d3/fenced.fence" -j 1 --json --state fenced
+check "a search of a lock" 0 "$@" -n 200
 keeps_counts 200 "$@"
 says '"handovers":'
 set -- fuzz paxos.fence --case paxos -j 1 --json --state mixes
@@ -135,10 +146,11 @@ check "a search of 4dfad4c6 with until keeps a wrong final value" 1 fuzz until.f
 played 1
 says '2 findings in until: at-end, no-stale-write by w1'
 for file in until/open.*.fence; do same "$file" "$released/$file"; done
-check "and drops a write that only until cut off" 0 fuzz until.fence --case fenced -j 1 -n 1 -k --state until
-says 'Nothing found'
+check "and drops a write that only until cut off" 1 fuzz until.fence --case fenced -j 1 -n 1 -k --state until
+complains 'this version no longer finds that failure'
 played 1
-is_there until/fenced.at-end.fence.old
+same until/fenced.at-end.fence.old "$released/until/fenced.at-end.fence"
+holds until/fenced.at-end.fence 'before w1 asks leader: pause w1 for 15s' # w1 writes last, however long the run is
 check "its shard names the same fault" 0 shrink until.fence until.shard --case open --as-is
 says 'before w1 writes ledger: pause w1 for 12s'
 
@@ -149,8 +161,8 @@ says "$all"
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
 check "an unfinished search of fa435d09 counts from the start" 0 "$@" -n 1
 says '"schedules":1,'
-check "it goes on" 0 "$@" -n 200
-says '"schedules":200,'
+check "it goes on" 0 "$@" -n 8
+says '"schedules":8,'
 set -- disks.fence --case open --find harm
 check "a search of fa435d09 for harm keeps its finding" 1 fuzz "$@" -j 1 -n 1 -k --state harm
 played 1
@@ -180,7 +192,7 @@ keeps_counts 700 "$@"
 says_not '"unseat":0}'
 check "a shard that leaves something unjudged, made again" 4 fuzz refuses.fence -j 1 -n 200 --shard 2/2 -o again.shard
 for file in refuses-2.shard again.shard; do
-    check "$file merges with the first shard of ca741a41" 0 fuzz --merge refuses-1.shard $file
+    check "$file merges with the first shard of ca741a41" 4 fuzz --merge refuses-1.shard $file
     says 'range 0 200'
 done
 
@@ -192,15 +204,15 @@ for file in findings/*.fence; do same "$file" "$released/$file"; done
 set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
 check "an unfinished search of b1f5fa7a counts from the start" 0 "$@" -n 1
 says '"schedules":1,'
-check "it goes on" 0 "$@" -n 200
-says '"schedules":200,'
+check "it goes on" 0 "$@" -n 8
+says '"schedules":8,'
 shards_merge b1f5fa7a 'line before w1 writes ledger: pause w1 for 24.609s'
 set -- fuzz "$released/../ca741a41/refuses.fence" -j 1 --json --state unjudged
 check "a search of b1f5fa7a still says what it has not judged" 4 "$@" -n 64
 check "also when it goes on" 4 "$@" -n 1
 says '"schedules":64,'
 says '"not_judged":[{"kind":"unanswered","name":"write"'
-check "so do its shards" 4 fuzz --merge --strict refuses-1.shard refuses-2.shard
+check "so do its shards" 4 fuzz --merge refuses-1.shard refuses-2.shard
 says 'unjudged unanswered 0 0 write'
 
 take a0f25524
@@ -219,9 +231,11 @@ take e6c233d3
 check "findings of e6c233d3 keep their rules and nodes" 1 fuzz writers.fence -j 1 -n 1 -k --state findings
 says "$all"
 for file in findings/*.fence; do same "$file" "$released/$file"; done
-check "an unfinished search of e6c233d3 goes on" 0 \
-    fuzz writers.fence -j 1 -n 200 --json --find single-holder --find token-order --without effect-key --state unfinished
-says '"schedules":200,'
+set -- fuzz writers.fence -j 1 --json --find single-holder --find token-order --without effect-key --state unfinished
+check "an unfinished search of e6c233d3 goes on" 0 "$@" -n 8
+says '"schedules":8,'
+check "until it finds harm that --find does not name" 1 "$@" -n 200
+is_there unfinished/open.always.fence
 shards_merge e6c233d3 'line before w1 writes ledger: pause w1 for 24.609s'
 check "an input of e6c233d3 names the same fault" 0 shrink writers.fence input --case open --as-is
 says 'before restore writes ledger: pause restore for 20s'
@@ -239,7 +253,7 @@ for release in fbe1da6 f8255ad 4284c17; do
         --find single-holder --find token-order --without effect-key --state unfinished
     complains 'its counts begin again'
 done
-for file in writers.fence "$tree/scenarios/start/etcd.fence"; do
+for file in "$tree/fuzz/tests/released/e6c233d3/fenced.fence" "$tree/scenarios/start/etcd.fence"; do
     rm -rf mine
     reword "$file"
     set -- fuzz -j 1 --json --find token-order --case "$(first_case "$file")"
@@ -305,13 +319,13 @@ done
 check "a shard keeps its finding" 1 fuzz --merge redis.shard
 says 'range 0 300'
 says 'finding no-stale-write w1 '
-check "a shard without a finding keeps its samples" 0 fuzz --merge clean.shard
+check "a shard without a finding keeps its samples" 4 fuzz --merge clean.shard
 says 'range 0 300'
 
 unpack
 for folder in systems/*; do
     file=scenarios_systems_${folder#*/}.fence
-    check "a folder of $folder opens" 0 \
+    opens "a folder of $folder opens" \
         fuzz --state "$folder" -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case "$file")" "$file"
 done
 
@@ -353,19 +367,19 @@ rm -f scenarios_protocols_*
 for file in scenarios_*.fence; do
     set -- fuzz --state reworded -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case "$file")"
     rm -rf reworded
-    check "a search of the released $file" 0 "$@" "$file"
+    opens "a search of the released $file" "$@" "$file"
     "$fencepost" upgrade "$file" >out 2>err
-    check "goes on with the upgraded $file" 0 "$@" "$file"
+    opens "goes on with the upgraded $file" "$@" "$file"
 done
 { cat "$file" && echo 'ignore rule no-skipped-work'; } >confirmed.fence
-check "and with a line that only confirms an answer of check" 0 "$@" confirmed.fence
+opens "and with a line that only confirms an answer of check" "$@" confirmed.fence
 { cat "$file" && echo 'sync 2ms'; } >changed.fence
 check "but not with another scenario" 2 "$@" changed.fence
 complains reworded
 
 take f8255ad
 reword "$tree/scenarios/seeds/f4-token-twice.fence"
-check "a released search of a library file goes on with today's file, whatever its comments" 0 \
+opens "a released search of a library file goes on with today's file, whatever its comments" \
     fuzz --state library -n 1 -j 1 --strategy swarm --find single-primary --case "$(first_case noted.fence)" --json noted.fence
 complains 'its counts begin again'
 conclude

@@ -9,6 +9,7 @@
 # No sample hits this one size. The pauses and crashes of the workers are more than the sweep can finish.
 cat >exact.fence <<'END'
 fencepost 2
+case today with store-token
 lock l central ttl 5s
 store db
 node w1 w2 w3 gen
