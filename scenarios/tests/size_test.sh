@@ -26,7 +26,7 @@ check "rows that can be granted keep their place" 2 run crowd.fence
 says 'limit rows'
 
 printf 'fencepost 2\nlock l redis-nx\nnode a b\nuntil 12h\na, b:\n  acquire l\n  keep l\n  work 13h\n' >day.fence
-check "a run may be longer than its trace" 0 run day.fence
+check "a run may be longer than its trace, but its result is then not judged" 4 run day.fence
 says 'too long to keep its trace'
 printf 'limit records 1000\n' >>day.fence
 check "unless the file limits that" 2 run day.fence

@@ -6,6 +6,7 @@
 . sim/tests/outside.sh
 
 # These protocols count their lease from the request. The lengths lie around the lease.
+# No lock can keep a suspended holder from overlapping with the next, so only the grants are judged.
 for protocol in 'redis-nx ttl 300ms fencing counter' 'redlock servers r1..r3 ttl 300ms' 'shedlock ttl 300ms' \
     'dynamodb lease 300ms renew 80ms fencing counter' 'client-go lease 300ms deadline 150ms fencing transitions'; do
     cat >sound.fence <<END
@@ -20,6 +21,8 @@ a, b:
   keep l
   work 110ms
   release l
+ignore rule single-holder
+ignore rule single-actor
 END
     "$fencepost" run --points sound.fence | sed -n 's/^ *[0-9.]*s  after //p' >points
     rm -rf grid && mkdir grid
