@@ -13,7 +13,7 @@ WORK = ["work 1s", "write db/x 1", "write db/x me", "write db/a me\n  work 1s\n 
 FAULTS = ["", "at 1s: pause w1 for 60s", "at 4500ms: crash w2", "at 5500ms: crash w2", "after w1 writes: drop db -> w1"]
 # One of each severity, whatever the seed is: workers, work, fault.
 ALWAYS = [(2, 1, 0), (2, 0, 1), (2, 1, 1), (6, 1, 1), (2, 2, 1), (2, 3, 3), (2, 4, 4)]
-VERDICT_LINE = r"^  (?:ok|warn|FAIL) .*"
+VERDICT_LINE = r"^  (?:ok|warn|ask|FAIL) .*"
 
 
 def design(workers, work, fault):
