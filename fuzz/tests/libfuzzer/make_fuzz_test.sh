@@ -140,7 +140,7 @@ printf '%s\n' 'fencepost 2' 'store db' 'node a' 'a: write db/x 1' 'sometimes: ex
 fuzzes "it does not pass what was not judged" 4 SCENARIO="$work/never.fence" RUNS=20
 says 'not judged in full: no run made the'
 fuzzes "an open question does not pass" 4 SCENARIO=fuzz/tests/passing/transfer-half-done.fence RUNS=20
-says 'may a transfer stay half done?'
+says 'some runs leave work half done'
 fuzzes "nor does harm that breaks no rule about data" 1 SCENARIO=fuzz/tests/passing/two-workers-at-once.fence RUNS=20
 if samples; then
     conclude
