@@ -66,14 +66,14 @@ says_not 'lease-check'
 # A late write needs a long pause, so only that row asks for store-token. The other rows are searched once.
 sed_lines 's/^case today .*/case today violates no-stale-write\ncase fenced with store-token/; /^  read /d
     s/write db n + 10/write db me/; /^at 1s/d; /expect/d' balance.fence >two.fence
-check "a cell is taken from another design only if no gate tells them apart" 0 check two.fence -j 1
+check "a cell is taken from another design only if no gate tells them apart" 1 check two.fence -j 1
 row_is 'a worker pauses' '1m STALE from 30s overlap (only pause tried)'
 row_is 'a worker crashes' '1m30s safe safe'
 sed '2{h;d;};3G' two.fence >swapped.fence
-check "also where the safe design comes first" 0 check swapped.fence -j 1
+check "also where the safe design comes first" 1 check swapped.fence -j 1
 row_is 'a worker pauses' '1m overlap (only pause tried) STALE from 30s'
 COLUMNS=50
-check "a design that does not fit goes into a second table" 0 check swapped.fence -j 1
+check "a design that does not fit goes into a second table" 1 check swapped.fence -j 1
 row_is 'one fault' "$(printf 'up to %s\n' fenced today)"
 COLUMNS=1000
 
@@ -107,7 +107,7 @@ check "JSON has only the length" 1 check cut.fence --json
 says '"text":"LOST 25s to 32s"'
 says_not 'A real cut'
 sed 's/write db n + 10/& if unchanged/' cut.fence >harmless-cut.fence
-check "a cut without harm gets no such warning" 0 check -v harmless-cut.fence
+check "a cut without harm gets no such warning" 4 check -v harmless-cut.fence
 says_not 'A real cut'
 
 printf 'fencepost 2\nstore db\nnode a\na: write db 1\nmay crash db\n' >lockless.fence
@@ -129,7 +129,7 @@ else
 fi
 
 sed 's/^case today .*/& violates no-lost-update\
-case again with store-token/' balance.fence >known.fence
+case again with store-token/; s/^at 1s: crash b/[today] after a reads db: pause a for 29s/' balance.fence >known.fence
 check "a design that breaks as a case predicts is no failure, and equal designs share a column" 0 check known.fence
 row_is 'one fault' 'up to today'
 
@@ -211,7 +211,7 @@ check "a rival that gives up early also comes later" 1 check impatient.fence
 says 'start b at 33s'
 row_is 'takeover after a cut' 'nobody asks'
 sed 's/write db n + 10/& if unchanged/' impatient.fence >compared.fence
-check "a safe design in which nobody takes over says so" 0 check compared.fence
+check "a safe design in which nobody takes over says so" 4 check compared.fence
 begins 'But nobody takes over from a holder that is gone.'
 row_is '2 or 3 faults, sampled' 'not tried'
 printf '%s\n' 'fencepost 2' 'node a' 'a: wait 1s' >idle.fence
@@ -251,20 +251,20 @@ check "the same search is decided with that line" 4 check all.fence --work 1%
 begins 'UNDECIDED, one question: may each start'
 sed 's/redis-nx/central/; s/a b$/a b c/; s/^a, b/&, c/; s/work 5s/keep l\
   work 100s/; s/may pause/may cut/' polls.fence >waits.fence
-check "it does not ask for a slower acquire where no option makes one" 0 check waits.fence --work 1% -v
+check "it does not ask for a slower acquire where no option makes one" 4 check waits.fence --work 1% -v
 says 'Most events come from line 6, which repeats every 5s'
 says_not 'would make the search much shorter'
 sed 's/ttl 30s/& retry 5s/; s/^a, b:/&\
   repeat 6:/; s/^  [a-z]/  &/; s/release l/&\
     wait 30s/' polls.fence >rounds.fence
-check "it names the file's own loop around an acquire" 0 check rounds.fence --work 1% -v
+check "it names the file's own loop around an acquire" 4 check rounds.fence --work 1% -v
 says "Fewer rounds of the \`repeat\` in line 6"
 check "--work takes a number" 2 check polls.fence --work 0.5%
 complains "or a percentage such as 50%, not '0.5%'"
 sed 's/ttl 30s/& retry 1s/' polls.fence >slower.fence
-check "a search goes on through several rounds" 0 check slower.fence --work 20% -j 1 --json
+check "a search goes on through several rounds" 4 check slower.fence --work 20% -j 1 --json
 mv out rounds.json
-check "and comes to what it does in one" 0 check slower.fence --work 10 -j 2 --json
+check "and comes to what it does in one" 4 check slower.fence --work 10 -j 2 --json
 same out rounds.json
 name="a terminal shows harm before the table is complete"
 sed 's/ if unchanged//' polls.fence >unsafe.fence

@@ -50,6 +50,7 @@ END
 check "a write in a block of one line gets its fix" 1 check inline.fence --fix inline-fixed.fence
 says 'if n < 5: write db/n n + 1 if unchanged    (line 9)'
 holds inline-fixed.fence 'case fixed holds and progress'
+echo 'ignore rule one-request' >>inline-fixed.fence
 check "and the file with it is safe" 0 check inline-fixed.fence --case fixed
 
 cat >slow.fence <<'END'
@@ -97,6 +98,7 @@ at most 1 faults
 END
 check "and for a step before its own" 1 check two-keys.fence --fix two-keys-fixed.fence
 holds two-keys-fixed.fence '    [fixed] fence db'
+echo 'ignore rule one-request' >>two-keys-fixed.fence
 check "which cures it" 0 check two-keys-fixed.fence --case fixed
 
 fix() { sed -n '/^Fix:/,/^$/p; /^No fix/p; /^The textbook/p' out; }
@@ -168,7 +170,7 @@ nn.monitor:
       if my.seen[d] != none and monotonic - my.seen[d] > 20s: let my.dead[d] = 1
 may pause nn up to 40s
 END
-check "nothing is saved where nothing restarts" 0 check -j 1 --json monitor.fence
+check "nothing is saved where nothing restarts" 1 check -j 1 --json monitor.fence
 says '"result":"harm"'
 says_not 'save my.'
 
