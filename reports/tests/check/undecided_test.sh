@@ -29,7 +29,9 @@ says_not 'until 5m`'
 says_not 'raise `limit rows`'
 
 cron '    delete runs/[period - 2]' '    on failure: go on' 'limit rows 20'
-answers "deleting old rows gives a verdict" 0
+answers "deleting old rows lets the search finish" 4
+says "Apart from that, no single fault that the \`may\` lines allow breaks a rule"
+says_not "table was full"
 
 cron '    expect period >= 720'
 answers "harm is still found in the table with more rows" 1

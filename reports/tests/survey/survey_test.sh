@@ -26,6 +26,8 @@ a, b:
 [today] at 1s: pause a for 40s
 may pause a b up to 1m
 may crash a b up to 1m
+ignore rule no-skipped-work
+ignore rule one-request
 END
 # line_is DESIGN NUMBER CLASS: how the page marks that line.
 line_is() {
@@ -119,6 +121,8 @@ line_is 1 9 plain
 line_is 1 15 harm
 for fact in BRDA:6,0,0,0 BRDA:9,0,0,1 BRDA:13,0,0,0; do holds one/lines.info "$fact"; done
 
+# From here on, the design 'compared' has open questions.
+grep -v '^ignore' deposit.fence >open.fence && mv open.fence deposit.fence
 mkdir -p class/ada class/bob class/cy 'class/<i>dee' class/eve class/fay
 grep -v '^case compared' deposit.fence >class/ada/lock.fence
 awk '{ print $0 "\r" }' class/ada/lock.fence >class/bob/lock.fence
@@ -138,7 +142,7 @@ says_not 'from 28s'
 complains "did you mean 'acquire'"
 name='a design with an open question does not look safe'
 row_is 'cy undecided'
-holds all/index.html 'UNDECIDED, one question: '
+holds all/index.html 'UNDECIDED, 2 questions: '
 holds_not all/index.html '<td class="safe" data-column'
 name='the page of a class leads to the details'
 holds all/index.html '&lt;i&gt;dee'
@@ -155,12 +159,12 @@ if [ "$(grep -c '<testsuites' out)" = 1 ] && [ "$(grep -c '<testsuite ' out)" = 
 check "names stay text in Markdown" 2 check class --format markdown
 says "| \`<i>dee\` | has errors |"
 says '|---|---|'
-check "--verbose adds what each kind of fault does" 0 check class/ada class/cy --verbose
+check "--verbose adds what each kind of fault does" 4 check class/ada class/cy --verbose
 row_is 'ada not safe'
 says 'One pause of a worker can lose an update.'
 says 'a worker pauses: lost update from 28s'
 says 'a worker pauses: overlap (only pause tried)'
-check "a file with two designs has its worst and its best" 0 check deposit.fence class/cy
+check "a file with two designs has its worst and its best" 4 check deposit.fence class/cy
 row_is 'file before the fix after the fix why, before the fix'
 row_is 'deposit not safe undecided lost update when a worker pauses'
 row_is 'class/cy/lock undecided - a question is open'
@@ -182,7 +186,7 @@ mkdir fewer
 cp class/cy/lock.fence fewer/all.fence
 grep -v '^may pause' class/ada/lock.fence | grep -v '^.today' >fewer/crashes.fence
 echo 'ignore rule one-request' >>fewer/crashes.fence # confirms its assumption
-check "the first line says that a file left out faults" 0 check fewer
+check "the first line says that a file left out faults" 4 check fewer
 says '2 files: 1 safe, 1 undecided. Only the faults that a file allows were tried.'
 row_begins 'crashes safe not tried: a worker pauses'
 mkdir class/gus
@@ -194,7 +198,7 @@ says 'gus: lock.fence does not try what breaks other solutions: a worker pauses'
 name='a file that no classmate has is listed apart'
 row_is 'student lock.fence'
 row_begins 'gus/notes safe not tried: a worker pauses'
-check "a row that is tried in part says so" 0 check fewer/all.fence
+check "a row that is tried in part says so" 4 check fewer/all.fence
 says 'overlap (only pause tried)'
 printf 'fencepost 2\nstore db\nnode a b\na, b:\n  write db unique\n' >fewer/blind.fence
 check "without a lock, job, rule or result, nothing is called safe" 4 check fewer/blind.fence
