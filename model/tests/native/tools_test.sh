@@ -71,7 +71,7 @@ has lcov && for lcov in "$(command -v lcov)" "$PKG_CONFIG_PATH/lcov-newest/usr/b
     echo mine >coverage/lcov/mine.html
     mv coverage 'my out'
     PATH=${lcov%/*}:$PATH PERL5LIB=${lcov%/bin/*}/share/perl5 MAKEFLAGS='' make -s coverage NODE='my node.c' \
-        SCENARIO='my file.fence' OUT='my out' RUNS=50 LONG='--seed 1' >out 2>err || bad "it fails"
+        SCENARIO='my file.fence' OUT='my out' RUNS=1000 >out 2>err || bad "it fails"
     sed -n 's/^To see why: //p' out >advice
     sh advice >out 2>err
     says one-leader-per-term
@@ -87,7 +87,7 @@ has lcov && for lcov in "$(command -v lcov)" "$PKG_CONFIG_PATH/lcov-newest/usr/b
     ls 'my copy/findings' >out
     says mine.state
     says copy.of.fence
-    says_not long.fence
+    says_not "${finding##*/}"
     rm -r 'my copy'
     echo mine >'my out/answers.txt'
     MAKEFLAGS='' make -s coverage OUT='my out' >out 2>err
