@@ -23,7 +23,7 @@ b:
   wait 20s
 END
 check "short pauses need not change the leader" 0 check standby.fence -j 1
-says 'Not judged: a takeover from a,'
+says 'a takeover from a, which no single allowed fault causes'
 
 sed_lines 's/on timeout: break/on timeout: stop/; s/^    on timeout.*/&\n    if me = a: break/' \
     standby.fence >gives_up.fence
