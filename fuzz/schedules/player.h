@@ -297,6 +297,16 @@ bool space_end_as_seeded(struct space *sp, const struct compiled *seeded);
 
 /* Whether the culprit of the player's last run is gone once that run has settled. */
 bool player_recovers(struct player *p);
+/* How far the runs of a space are played. */
+struct space_end {
+    struct until until;
+    enum settling settling;
+    ns recovers_from;
+};
+struct space_end space_end_of(const struct space *sp);
+/* The end that is enough to shrink the finding of the player's last run. */
+struct space_end player_needed_end(const struct player *p);
+void player_set_end(struct player *p, struct space_end end); /* of its space, too */
 uint64_t player_events(const struct player *p); /* of its runs so far, with settling and reference runs */
 void settler_free(struct settler *s);
 

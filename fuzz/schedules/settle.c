@@ -259,6 +259,28 @@ bool player_recovers(struct player *p)
     return !s->player->found;
 }
 
+struct space_end space_end_of(const struct space *sp)
+{
+    return (struct space_end){until_of(&sp->c), sp->settling, sp->recovers_from};
+}
+
+/* Brief runs cost less, so shrinking gets further with them. The found file keeps that end, so its proof holds too. */
+struct space_end player_needed_end(const struct player *p)
+{
+    const struct space *sp = p->sp;
+    if (!sp->has_brief_samples || is_judged_at_end(p) || p->found_at > sp->brief_end.horizon)
+        return space_end_of(sp);
+    return (struct space_end){sp->brief_end, SETTLES_FINDINGS, 0};
+}
+
+void player_set_end(struct player *p, struct space_end end)
+{
+    space_end_at(p->sp, end.until);
+    p->sp->settling = end.settling;
+    p->sp->recovers_from = end.recovers_from;
+    p->run->lasts_until = end.until.lasts_until;
+}
+
 /* The end with which the player's last run settles. 0: it has done so, or it cannot go on. */
 static ns player_settled_end(struct player *p)
 {

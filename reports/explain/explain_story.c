@@ -227,8 +227,8 @@ void tell_story(struct telling *k, struct reason *reason)
     SAY(&k->verdict, "Case {:shown} ", x->c->name);
     switch (x->what) {
     case EXPLAINED_RULE:
-        SAY(&k->verdict, "violates {}[?, which `run` only notes]:[ {}.]", rule_of(&x->c->model, x->invariant)->name,
-            x->signs != 0, diagnosis_with_line(told_diagnosis(x)));
+        SAY(&k->verdict, "violates {}:[ {}.]", rule_of(&x->c->model, x->invariant)->name,
+            diagnosis_with_line(told_diagnosis(x)));
         add_violation(t, x, &x->run->violation[x->index]);
         break;
     case EXPLAINED_ALWAYS:
