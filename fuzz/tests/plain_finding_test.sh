@@ -7,7 +7,7 @@
 
 check "an election bug needs no endless fault" 1 fuzz "$tree/scenarios/start/election.fence" --case today \
     --find split-brain --rediscover all -j 1
-if grep -q 'one-leader-per-term, with [23] faults' err; then good; else bad "is not shrunk"; fi
+complains ', with 2 faults'
 grep -E ': (cut|partition|crash|pause|suspend) ' out | grep -v ' for ' >endless
 holds_not endless :
 

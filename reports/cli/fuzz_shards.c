@@ -74,10 +74,11 @@ static int say_shards(const struct options *o, const struct shards *all)
             looking_leave_status(standing_of_search(&r->not_judged));
             looking_leave_status(standing_of((struct case_facts){.is_unjudged = missing.n > 0}));
         }
+        const bool asks = o->look.merge && !shard_fails(r) && caveats_count(&r->not_judged, QUESTION_CAVEATS) > 0;
         answer_add(ANSWER_VERDICT, r->case_name,
-                   PHRASE("[?Found a violation[ of {}]|Nothing found]" IN_CASES
+                   PHRASE("[?Found a violation[ of {}]|[?UNDECIDED: a question is open|Nothing found]]" IN_CASES
                           "[, but {}].[?| This is a sample, and no proof.]",
-                          shard_fails(r), rules_text(r), missing, shard_fails(r)));
+                          shard_fails(r), rules_text(r), asks, missing, shard_fails(r) || asks));
         answer_add_row(r->case_name, n, NULL, (struct text){0});
         answer_add(ANSWER_UNDECIDED, r->case_name,
                    PHRASE("{:shown}", caveats_reasons(&r->not_judged, shard_fails(r)  ? 0
@@ -87,7 +88,7 @@ static int say_shards(const struct options *o, const struct shards *all)
                    PHRASE("[?{#further schedule|further schedules} did not finish]", endless > 0, endless));
         if (shard_fails(r))
             answer_add(ANSWER_NEXT, r->case_name, shrink_advice(o, r));
-        else if (o->look.merge && caveats_count(&r->not_judged, QUESTION_CAVEATS) > 0)
+        else if (asks)
             answer_add(ANSWER_NEXT, r->case_name,
                        PHRASE("Next: `{fencepost} fuzz` of the scenario shows each question, and how to answer it.\n"));
         status = shard_fails(r) ? STATUS_FAILED : status;

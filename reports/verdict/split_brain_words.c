@@ -188,6 +188,14 @@ static void add_sentence(struct text *t, const struct history *h, const struct v
     }
 }
 
+static bool is_harm_for_lack_of_data(const struct run *r, const struct violation *split)
+{
+    for (const struct run_finding *f = r->judgement.finding; f < r->judgement.finding + r->judgement.n; f++)
+        if (f->rule == split->invariant && f->severity == SEVERITY_HARM && f->circumstances & OF_LOCK_WITHOUT_DATA)
+            return true;
+    return false;
+}
+
 static void add_harm(struct text *t, const struct history *h, const struct violation *split)
 {
     const struct violation *harm = first_harm(h->run);
@@ -198,6 +206,8 @@ static void add_harm(struct text *t, const struct history *h, const struct viola
         SAY(t, "; {} broke at {:time}", rule_of(h->roster, harm->invariant)->name, harm->at);
     else if (h->run->result.kind >= RESULT_HALF_DONE)
         SAY(t, "; {}", result_note(h->run));
+    else if (is_harm_for_lack_of_data(h->run, split))
+        text_add(t, "; the model does not show what is protected, so that counts as harm");
     else if (h->run->n_misses == 0 && h->run->verdict != VERDICT_ERROR)
         text_add(t, "; no data was harmed in this run");
 }

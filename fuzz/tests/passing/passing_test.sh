@@ -64,6 +64,7 @@ for shard in 1 2; do
     "$fencepost" fuzz -j 1 -n 2000 --shard $shard/2 unscripted.fence >$shard.shard 2>err
 done
 check '--merge asks what a shard has asked' 4 fuzz --merge 1.shard 2.shard
+complains 'UNDECIDED: a question is open'
 complains 'some runs leave work half done'
 
 # The file's own run asks a question. Only a search finds the harm, which is in other data.
@@ -88,4 +89,7 @@ check 'a fenced lease has no split-brain' 0 fuzz -j 1 -n 2000 --find split-brain
 check 'but it has an overlap' 1 fuzz -j 1 -n 2000 --find single-holder fenced-lease.fence
 complains 'no harm was seen'
 check 'an overlap that does harm is a split-brain' 1 fuzz -j 1 -n 2000 --find split-brain two-workers-at-once.fence
+complains 'so that counts as harm'
+check 'explain calls no violation a mere note' 0 explain --only 'before app updates accounts/bob: crash app' unscripted.fence
+says 'violates whole-work:'
 conclude
