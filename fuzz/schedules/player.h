@@ -307,7 +307,7 @@ struct space_end space_end_of(const struct space *sp);
 /* The end that is enough to shrink the finding of the player's last run. */
 struct space_end player_needed_end(const struct player *p);
 void player_set_end(struct player *p, struct space_end end); /* of its space, too */
-uint64_t player_events(const struct player *p); /* of its runs so far, with settling and reference runs */
+uint64_t player_events(const struct player *p);              /* of its runs so far, with settling and reference runs */
 void settler_free(struct settler *s);
 
 #endif

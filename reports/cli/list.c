@@ -168,7 +168,8 @@ static void split_brain(struct text *t)
     text_add(
         t, "\nAn overlap is less: an old holder goes on after its time, which every lease allows. It is a warning:\n");
     add_rules(t, OVERLAP_RULES);
-    text_add(t, "\n`--find split-brain` counts an overlap only if it does harm. `--find single-holder` finds any.\n");
+    text_add(t, "\n`--find split-brain` counts an overlap only if it does harm.\n"
+                "`--find single-holder --find single-actor` finds any.\n");
     text_add(t, "\n`fencepost new heartbeat` prints a file to start from, as do `election`, `paxos` and `raft`.\n");
 }
 

@@ -78,8 +78,8 @@ static void answer_caveats(const struct target *target, const struct caveats *al
     if (sp->overlap_needs_harm)
         answer_add(ANSWER_NOTE, name,
                    PHRASE("a harmless overlap of an old and a new [?leader|holder] is not reported. To look for one, "
-                          "use `--find single-holder`",
-                          sp->c.model.leadership != 0));
+                          "use `--find single-holder`[? or `--find single-actor`]",
+                          sp->c.model.leadership != 0, sp->c.model.leadership == 0));
 }
 
 /* Replays a protocol without added faults, and notes if it drops messages, elects nobody or decides nothing. */
