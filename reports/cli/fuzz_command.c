@@ -3,6 +3,7 @@
  * fuzz_command.c - `fencepost fuzz`: samples schedules until one breaks the case or the budget ends.
  */
 #include "fuzz/schedules/unseat.h"
+#include "fuzz/shrink/fault_list.h"
 #include "reports/cli/fuzz_part.h"
 #include "reports/search/seeds.h"
 #include "reports/text/template.h"
@@ -155,6 +156,17 @@ static int put_own_run(struct looked *k)
     return fuzz_state_note_own(k);
 }
 
+/* Whether the file's own run ends before it shows this finding, so that only a found file can show it. */
+static bool needs_later_end(const struct space *sp, const struct discovery *d)
+{
+    if (d->at <= sp->whole->sim.horizon)
+        return false;
+    struct run *own = REPLAY(CASE_COMPILED(sp->whole), .reads.what = FOR_JUDGEMENT);
+    const bool shows = own != NULL && wanted_finding(own, sp, culprit_bit(d->culprit)) != NULL;
+    run_free(own);
+    return !shows;
+}
+
 /* Reports what breaks before the search adds a fault. *goes_on: something is left to search for. */
 static int judge_own_run(struct looked *k, bool *goes_on)
 {
@@ -171,8 +183,7 @@ static int judge_own_run(struct looked *k, bool *goes_on)
         k->cs.search->finding = d;
         if (k->cs.search->found)
             return put_found(k);
-        const bool needs_later_end = d.at > k->cs.search->sp->whole->sim.horizon; /* only a found file shows that */
-        if (k->o->look.find == 0 && !needs_later_end)
+        if (k->o->look.find == 0 && !needs_later_end(k->cs.search->sp, &d))
             return fuzz_complain_calm(k, c);
         status = put_own_run(k);
         k->cs.target.wanted &= ~culprit_bit(c);
