@@ -8,6 +8,7 @@
 #include "reports/search/seeds.h"
 #include "reports/text/template.h"
 #include "reports/verdict/key_events.h"
+#include "scenarios/src/embedded.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -337,19 +338,20 @@ static int look_into_all(struct loaded *l, const struct options *o)
     bool which[TARGETS_MAX];
     struct keep keep = {.lock = -1};
     struct shards shards = {0};
+    const bool is_saved = HAS_FOLDERS && o->look.state != NULL, is_shard = HAS_FOLDERS && o->look.shards > 0;
     int status = target_cases(l, o, which, TARGETS_MAX), worst = STATUS_GOOD;
-    if (status == STATUS_GOOD && o->look.state != NULL)
+    if (status == STATUS_GOOD && is_saved)
         status = fuzz_state_open(l, o, &keep);
-    if (status == STATUS_GOOD && o->look.shards > 0)
+    if (status == STATUS_GOOD && is_shard)
         worst = search_cases(l, o, which, fuzz_shard_case, &shards);
     else if (status == STATUS_GOOD)
-        worst = search_cases(l, o, which, look_into, o->look.state != NULL ? &keep : NULL);
-    if (worst < STATUS_WRONG && o->look.shards > 0 && looking_stopped())
+        worst = search_cases(l, o, which, look_into, is_saved ? &keep : NULL);
+    if (worst < STATUS_WRONG && is_shard && looking_stopped())
         front_complain("the shard was interrupted, so nothing was written. Run it again");
-    else if (worst < STATUS_WRONG && o->look.shards > 0)
+    else if (worst < STATUS_WRONG && is_shard)
         worst = front_worse(worst, fuzz_shards_put(o, &shards));
     shards_free(&shards);
-    if (o->look.state != NULL)
+    if (is_saved)
         keep_close(&keep);
     return front_worse(worst, status);
 }
@@ -357,7 +359,7 @@ static int look_into_all(struct loaded *l, const struct options *o)
 int command_fuzz(const struct options *o)
 {
     struct loaded l;
-    if (o->look.merge)
+    if (HAS_FOLDERS && o->look.merge)
         return fuzz_merge(o);
     int status = check_options(o);
     status = status == STATUS_GOOD ? looking_check_output(o) : status;

@@ -11,7 +11,7 @@
 #include "sim/base/base.h"
 
 /* The playground has one file and no folders, and its size has a limit. So it leaves out the pages, the grader, the
- * starters of `new`, and the protocols that only saved searches need. */
+ * starters of `new`, saved searches and shards, and the protocols that only those need. */
 #ifdef __wasi__
 #define HAS_FOLDERS false
 #else
