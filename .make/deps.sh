@@ -40,6 +40,8 @@ wants_test() {
     wants_fuzz
     wants_coverage
     wants_playground
+    # Debian's sanitizers name no function without the llvm-symbolizer of their own version.
+    llvm-symbolizer --version 2>/dev/null | grep -q "version $(clang_version)\." || want "llvm-$(clang_version)"
     have python3 || { have zip && have unzip; } || want zip unzip
     have pkg-config || want pkgconf
     have c++ || want g++
@@ -88,7 +90,6 @@ wants_nightly() {
     have qemu-s390x || want qemu-user
     have dpkg-shlibdeps || want dpkg-dev
     have patroni || want python3-etcd patroni # its service starts only if it has been configured
-    llvm-objcopy --version 2>/dev/null | grep -q "version $(clang_version)\." || want "llvm-$(clang_version)"
     have lintian || want lintian
     [ -x /usr/sbin/mariadbd ] || want mariadb-server-core
     have mariadb || want mariadb-client-core

@@ -107,10 +107,10 @@ const struct death *sanitizer_confirm_leak(void)
         return NULL;
     guard_listen();
     leak.repeats = __lsan_do_recoverable_leak_check() != 0;
-    const char *caller = strstr(guard_heard(), " #1 "), *place = caller == NULL ? NULL : strstr(caller, " in ");
-    if (place == NULL)
-        place = "";
-    (void)snprintf(leak.text, sizeof leak.text, "it leaks memory that it allocated%.*s", (int)strcspn(place, "\n"),
-                   place);
+    char *caller = strstr(guard_heard(), " #1 ");
+    if (caller != NULL)
+        caller[strcspn(caller, "\n")] = '\0';
+    const char *place = caller == NULL ? NULL : strstr(caller, " in "); /* without a symbolizer, it has no name */
+    (void)snprintf(leak.text, sizeof leak.text, "it leaks memory that it allocated%s", place == NULL ? "" : place);
     return leak.repeats ? &leak : NULL;
 }

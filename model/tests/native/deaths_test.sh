@@ -81,6 +81,11 @@ SPINS at most 100000 calls
 LIVELOCKS while no time passed
 LEAKS it allocated in misbehave
 END
+    if [ -n "$sanitizer" ]; then
+        name="a leak names no place if the sanitizer knows none"
+        ASAN_OPTIONS=symbolize=0 ./sim run found.fence >out 2>err
+        says 'it leaks memory that it allocated.'
+    fi
     # With this limit only the signal can end the callback. Status 137 means that it took over a second.
     for death in LOOPS BLOCKS; do
         probe $death 'may crash'
