@@ -74,13 +74,16 @@ build_program() {
 ask_program() {
     answer=$(fencepost fuzz "$SCENARIO" -n 1 -j 1 --steps 1 --json 2>&1)
     case $?:$answer in
-    2:*'no case predicts'*)
+    2:*'each case predicts harm'*)
         FENCEPOST_CASE=$("$BUILD/fencepost" run --json "$SCENARIO" | first_value case)
         [ -n "$FENCEPOST_CASE" ] || exit 2
         ask_program
         ;;
     [014]:*)
-        FENCEPOST_CASE=${FENCEPOST_CASE:-$(printf '%s\n' "$answer" | first_value case)}
+        if [ -z "$FENCEPOST_CASE" ]; then # without --case, a case that predicts a violation is only searched for harm
+            FENCEPOST_CASE=$(printf '%s\n' "$answer" | first_value case)
+            [ -z "$FENCEPOST_CASE" ] || { ask_program && return; }
+        fi
         broken=$(printf '%s\n' "$answer" | first_value calm)
         failing_seed=$(printf '%s\n' "$answer" | grep '^{' | sed -n '1s/.*"run_seed":\([0-9]*\).*/\1/p')
         ;;

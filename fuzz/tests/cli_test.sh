@@ -586,7 +586,7 @@ for command in fuzz exhaust; do
     wrong "a search takes one --case" $command open.fence --case a --case b
     wrong "did you mean 'open'?" $command writers.fence --case opne
     wrong 'nowhere.fence: no such file or folder' $command nowhere.fence
-    wrong 'paused.fence: no case predicts `holds`, and only those are searched by default. Choose a case with --case NAME' \
+    wrong 'paused.fence: each case predicts harm, and such a case is not searched by default. Choose one with --case NAME' \
         $command paused.fence
     sed 's/^may drop.*/may drip/' open.fence >typo.fence
     wrong 'typo.fence:' $command typo.fence

@@ -411,7 +411,7 @@ static int exhaust_case(struct loaded *l, uint32_t i, const struct options *o, v
 int command_exhaust(const struct options *o)
 {
     struct loaded l;
-    bool which[TARGETS_MAX];
+    struct chosen_cases chosen;
     if (o->n_operands != 1) {
         front_complain("exhaust takes one file, but got %" PRIu32, o->n_operands);
         return STATUS_WRONG;
@@ -422,9 +422,9 @@ int command_exhaust(const struct options *o)
     if (status != STATUS_GOOD)
         return status;
     interrupt_listen();
-    status = target_cases(&l, o, which, TARGETS_MAX);
+    status = choose_cases(&l, o, &chosen);
     if (status == STATUS_GOOD)
-        status = search_cases(&l, o, which, exhaust_case, NULL);
+        status = search_cases(&l, o, &chosen, exhaust_case, NULL);
     status = front_worse(status, looking_tell_all(o));
     front_unload(&l);
     looking_die();

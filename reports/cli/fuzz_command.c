@@ -335,17 +335,17 @@ static int check_options(const struct options *o)
 
 static int look_into_all(struct loaded *l, const struct options *o)
 {
-    bool which[TARGETS_MAX];
+    struct chosen_cases chosen;
     struct keep keep = {.lock = -1};
     struct shards shards = {0};
     const bool is_saved = HAS_FOLDERS && o->look.state != NULL, is_shard = HAS_FOLDERS && o->look.shards > 0;
-    int status = target_cases(l, o, which, TARGETS_MAX), worst = STATUS_GOOD;
+    int status = choose_cases(l, o, &chosen), worst = STATUS_GOOD;
     if (status == STATUS_GOOD && is_saved)
         status = fuzz_state_open(l, o, &keep);
     if (status == STATUS_GOOD && is_shard)
-        worst = search_cases(l, o, which, fuzz_shard_case, &shards);
+        worst = search_cases(l, o, &chosen, fuzz_shard_case, &shards);
     else if (status == STATUS_GOOD)
-        worst = search_cases(l, o, which, look_into, is_saved ? &keep : NULL);
+        worst = search_cases(l, o, &chosen, look_into, is_saved ? &keep : NULL);
     if (worst < STATUS_WRONG && is_shard && looking_stopped())
         front_complain("the shard was interrupted, so nothing was written. Run it again");
     else if (worst < STATUS_WRONG && is_shard)

@@ -35,6 +35,7 @@ struct shrinking {
     bool is_of_seed;       /* the failure in those records is a seed, which the scenario now has */
     struct text json;      /* the beginning of its object */
     struct shards records; /* what it is, if it is that */
+    struct options for_harm; /* those of the search, if it has looked for harm unasked */
 };
 
 static void close_all(struct shrinking *k)
@@ -193,12 +194,18 @@ static bool takes_finding(struct shrinking *k, const struct shard *r, rule_set r
     return false;
 }
 
+/* The record of the search that has this case and these options, or NULL. */
+static const struct shard *record_of_target(const struct shrinking *k)
+{
+    for (uint32_t i = 0; i < k->records.n; i++)
+        if (k->records.row[i].key == k->target.sp->key)
+            return &k->records.row[i];
+    return NULL;
+}
+
 static int from_record(struct shrinking *k)
 {
-    const struct shard *r = NULL;
-    for (uint32_t i = 0; i < k->records.n && r == NULL; i++)
-        if (k->records.row[i].key == k->target.sp->key)
-            r = &k->records.row[i];
+    const struct shard *r = record_of_target(k);
     if (r == NULL) {
         front_complain("%s: this shard has another case or other options. Use those of its search", k->o->operand[1]);
         return STATUS_WRONG;
@@ -218,6 +225,13 @@ static int from_record(struct shrinking *k)
 static int from_second(struct shrinking *k)
 {
     int status = target_open(&k->target, &k->l, k->case_index, k->o);
+    if (status == STATUS_GOOD && k->records.n > 0 && record_of_target(k) == NULL &&
+        scenario_case_violates(k->l.scenario, k->case_index)) { /* see struct chosen_cases */
+        k->for_harm = options_for_harm(k->o);
+        k->o = &k->for_harm;
+        target_close(&k->target);
+        status = target_open(&k->target, &k->l, k->case_index, k->o);
+    }
     if (status != STATUS_GOOD)
         return status;
     k->player = player_new(k->target.sp, k->target.wanted);

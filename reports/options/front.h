@@ -43,6 +43,7 @@ struct looking {
     bool faults_given;                   /* shrink: see struct goal */
     bool merges_states;                  /* exhaust: see struct goal */
     const bool *unsearched;              /* by case: it is not searched if this one has a finding. NULL: all are */
+    const bool *skipped;                 /* by case: it predicts harm, and so is not searched. NULL: none */
     bool reaches;                        /* looks for situations: */
     struct situation_set reach;
     uint32_t rediscover; /* 0: no; 1 + enum strip_may */

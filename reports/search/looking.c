@@ -371,16 +371,63 @@ int target_cases(const struct loaded *l, const struct options *o, bool *which, u
     return STATUS_WRONG;
 }
 
-int search_cases(struct loaded *l, const struct options *o, bool *which, case_search search, void *context)
+static bool predicts_harm(const struct loaded *l, uint32_t case_index, const struct options *o)
+{
+    struct target t = {.written = l->scenario,
+                       .name = scenario_case_name(l->scenario, case_index),
+                       .without = front_without(o, l->scenario),
+                       .put_back = front_put_back(o, l->scenario)};
+    return target_predict(&t) && t.goal.predicted.harm;
+}
+
+int choose_cases(const struct loaded *l, const struct options *o, struct chosen_cases *out)
+{
+    bool any = false;
+    *out = (struct chosen_cases){0};
+    if (o->n_cases > 0 || o->look.reaches)
+        return target_cases(l, o, out->as_asked, TARGETS_MAX);
+    for (uint32_t i = 0; i < scenario_cases(l->scenario) && i < TARGETS_MAX; i++) {
+        out->as_asked[i] = !scenario_case_violates(l->scenario, i);
+        out->for_harm[i] = !out->as_asked[i] && !predicts_harm(l, i, o);
+        any |= out->as_asked[i] || out->for_harm[i];
+    }
+    if (any)
+        return STATUS_GOOD;
+    front_complain("%s: each case predicts harm, and such a case is not searched by default. Choose one with --case "
+                   "NAME",
+                   l->file.path);
+    return STATUS_WRONG;
+}
+
+struct options options_for_harm(const struct options *o)
+{
+    struct options for_harm = *o;
+    for_harm.look.harm = true;
+    for_harm.look.signs = 0;
+    for_harm.look.find = RULE_BIT(INVARIANTS);
+    for_harm.look.find_own[0] = FIND_HARM;
+    return for_harm;
+}
+
+int search_cases(struct loaded *l, const struct options *o, const struct chosen_cases *chosen, case_search search,
+                 void *context)
 {
     const bool goes_on = o->look.keep_going || o->look.shards > 0 || (o->format == FORMAT_JSON && o->output == NULL);
-    struct options each = *o;
+    bool left[TARGETS_MAX], skipped[TARGETS_MAX];
+    for (uint32_t i = 0; i < TARGETS_MAX; i++) {
+        left[i] = chosen->as_asked[i] || chosen->for_harm[i];
+        skipped[i] = !left[i] && o->n_cases == 0;
+    }
     int worst = STATUS_GOOD;
-    each.look.unsearched = goes_on ? NULL : which;
-    for (uint32_t i = 0; i < TARGETS_MAX && !looking_stopped(); i++) {
-        if (!which[i])
+    for (uint32_t turn = 0; turn < 2 * TARGETS_MAX && !looking_stopped(); turn++) {
+        const uint32_t i = turn % TARGETS_MAX;
+        const bool is_for_harm = turn >= TARGETS_MAX; /* the cases that hold come first */
+        if (!(is_for_harm ? chosen->for_harm : chosen->as_asked)[i])
             continue;
-        which[i] = false;
+        struct options each = is_for_harm ? options_for_harm(o) : *o;
+        each.look.unsearched = goes_on ? NULL : left;
+        each.look.skipped = skipped;
+        left[i] = false;
         const int status = search(l, i, &each, context);
         time_limit = NS_NEVER;
         worst = front_worse(worst, status);

@@ -50,12 +50,19 @@ int target_open(struct target *t, struct loaded *l, uint32_t case_index, const s
 bool target_try_open(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o);
 /* The same, but it refuses a search for split-brain where nothing can lead. */
 int target_open_to_search(struct target *t, struct loaded *l, uint32_t case_index, const struct options *o);
-/* The cases that a search of this file looks at: of --case; else all that say `holds`, or, where situations are looked
- * for, all. Bits in which[]. */
+/* The cases of --case; else all that say `holds`, or, where situations are looked for, all. Bits in which[]. */
 int target_cases(const struct loaded *l, const struct options *o, bool *which, uint32_t n);
+/* What `fuzz` and `exhaust` search: those cases, and without --case also each that predicts a violation, but no harm.
+ * Its prediction excuses no harm, but the violation is known. So it is searched as with --find harm. */
+struct chosen_cases {
+    bool as_asked[TARGETS_MAX], for_harm[TARGETS_MAX];
+};
+int choose_cases(const struct loaded *l, const struct options *o, struct chosen_cases *out);
+struct options options_for_harm(const struct options *o); /* with --find harm in place of any other --find */
 /* Searches those cases in turn, and returns the worst status. It stops at a finding if only one file can be written. */
 typedef int (*case_search)(struct loaded *l, uint32_t case_index, const struct options *o, void *context);
-int search_cases(struct loaded *l, const struct options *o, bool *which, case_search search, void *context);
+int search_cases(struct loaded *l, const struct options *o, const struct chosen_cases *chosen, case_search search,
+                 void *context);
 /* The names of the cases that a finding in this one leaves unsearched. */
 struct text unsearched_text(const struct target *t, const struct options *o);
 

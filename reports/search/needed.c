@@ -85,21 +85,15 @@ static void add_notes(struct text *t, const struct target *target, uint64_t memo
 
 /* Names the cases that were not searched. If a file has a failing system and its fix, the user must not mistake the
  * result for that of the failing system. */
-static void add_skipped(struct text *t, const struct target *target, const struct options *o)
+static void add_skipped(const struct target *target, const struct options *o)
 {
     const struct scenario *s = target->l->scenario;
-    bool searched[SCENARIO_CASES_MAX];
     struct text names = {0};
-    if (o->n_cases > 0)
-        return;
-    t->failed |= target_cases(target->l, o, searched, SCENARIO_CASES_MAX) != STATUS_GOOD;
-    for (uint32_t i = 0; i < scenario_cases(s) && i < SCENARIO_CASES_MAX; i++) {
-        if (searched[i])
-            continue;
-        SAY(&names, "[?, ]{:shown}", names.n > 0, scenario_case_name(s, i));
-    }
+    for (uint32_t i = 0; o->look.skipped != NULL && i < scenario_cases(s) && i < TARGETS_MAX; i++)
+        if (o->look.skipped[i])
+            SAY(&names, "[?, ]{:shown}", names.n > 0, scenario_case_name(s, i));
     answer_add(ANSWER_NOTE, target->name,
-               PHRASE("[the cases that already predict a failure ({}) were not tried]", names));
+               PHRASE("[the cases that predict harm ({}) were not tried]", names));
 }
 
 void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,
@@ -110,7 +104,7 @@ void looking_add_needed(struct text *t, const struct target *target, const struc
     if (looking_stopped() || o->look.reaches)
         return;
     if (o->format != FORMAT_JSON) {
-        add_skipped(t, target, o);
+        add_skipped(target, o);
         add_notes(t, target, o->look.memory);
         if (!o->verbose)
             return;

@@ -125,7 +125,7 @@ for clause in 'without store-token with store-token' 'with token none' 'without 
     complains 'clause.fence:3:'
 done
 check "a search says which cases it skipped" 0 fuzz --verbose -n 50 redis-lock.fence
-says 'The cases that already predict a failure (today, restarted)'
+says 'The cases that predict harm (today, restarted)'
 sed '/fencing counter/d' redis-lock.fence >tokenless.fence
 check "store-token needs a token" 0 run --with store-token --case today tokenless.fence
 says 'this write carries no fencing token'

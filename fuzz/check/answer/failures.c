@@ -114,6 +114,8 @@ static void add_requirements(struct candidates *all, const struct design *d)
 {
     const struct answer *a = d->answer;
     for (const struct requirement *r = answer_first(a, REQUIREMENT_BROKEN); r != NULL; r = answer_next_broken(a, r)) {
+        if (r->example->rule_bit == ERRORS_WANTED && r->wanted != ERRORS_WANTED)
+            continue; /* a run that stops with an error is shown for that error */
         struct named_failure f = {.row = r->row, .cell = *r->example, .broken = r};
         f.cell.rule_bit = r->wanted;
         if (r->wanted == WHOLE_WORK_WANTED)

@@ -11,6 +11,8 @@
  */
 #include "fuzz/check/answer/unjudged.h"
 
+#include <string.h>
+
 #include "fuzz/check/base/row_search.h"
 #include "fuzz/check/prove/timed_space.h"
 
@@ -162,15 +164,29 @@ static void list_ends_of_jobs(const struct design *d, struct answer *a)
     }
 }
 
+/* The question about the rows of an expiring table is also about each of its columns. */
+static bool is_asked_with_its_table(const struct design *d, const struct answer *a, const struct uncompared *u)
+{
+    struct subject column, table;
+    result_subject(d->judge, u->subject, &column);
+    for (const struct uncompared *other = a->unjudged.row; other < LIST_END(&a->unjudged); other++) {
+        result_subject(d->judge, other->subject, &table);
+        const bool is_its_table = table.owner == column.owner && strchr(table.text, '.') == NULL;
+        if (other->kind == UNCOMPARED_EXPIRES && other->subject != u->subject && is_its_table)
+            return true;
+    }
+    return false;
+}
+
 void find_unjudged_changes(const struct design *d, struct answer *a)
 {
     list_uncompared(d, a);
     if (a->unjudged.n > 0 && rules_listed_as_stated(a) != 0)
         try_mutants(d, a);
     uint32_t n = 0;
-    for (uint32_t i = 0; i < a->unjudged.n; i++)
-        if (a->unjudged.row[i].one_may_be_missing || a->unjudged.row[i].may_repeat)
-            a->unjudged.row[n++] = a->unjudged.row[i];
+    for (const struct uncompared *u = a->unjudged.row; u < LIST_END(&a->unjudged); u++)
+        if ((u->one_may_be_missing || u->may_repeat) && !is_asked_with_its_table(d, a, u))
+            a->unjudged.row[n++] = *u;
     a->unjudged.n = n;
     list_ends_of_jobs(d, a);
 }

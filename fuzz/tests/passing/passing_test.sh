@@ -22,13 +22,29 @@ offered() { sed -n "/$1/{n;s/^ *//p;}" out; }
 statuses fenced-lease.fence                    0 0 0 0
 statuses two-workers-at-once.fence             1 1 1 1
 statuses late-rival.fence                      0 1 1 1
-statuses harm-behind-harmless-prediction.fence 0 - - 1
+statuses harm-behind-harmless-prediction.fence 0 1 1 1
 statuses merged-cases.fence                    0 - - 1
 statuses transfer-half-done.fence              4 4 4 4
 statuses two-invoices-one-number.fence         4 4 4 4
 
 check '--strict changes nothing' 4 run --strict transfer-half-done.fence
 check '--find harm asks too' 4 fuzz -j 1 -n 500 --find harm two-invoices-one-number.fence
+
+# A case that predicts only an overlap is searched for harm, also beside a case that holds.
+with_line harm-behind-harmless-prediction.fence '[today] at 2s: pause w2 for 1ms'
+sed 's/^case .*/&\ncase calm with store-token holds\n[calm] may delay up to 1ms/; s/^at 1s/[today] &/' edited.fence >two.fence
+check 'the case that holds passes by itself' 0 fuzz -j 1 -n 2000 --case calm two.fence
+statuses two.fence 0 1 1 1
+check 'that search is the same as with --find harm' 1 fuzz -j 1 -n 2000 --find single-grant two.fence
+says '--case today --find harm'
+check 'a saved search has that case too' 1 fuzz -j 1 -n 2000 --state two two.fence
+check 'and keeps its finding' 1 fuzz -j 1 -n 1 --state two two.fence
+check 'so has a shard' 1 fuzz -j 1 -n 2000 --shard 1/1 two.fence -o two.shard
+check 'whose finding shrinks with the options of its search' 0 shrink --case today two.fence two.shard
+says 'violates no-lost-update'
+check 'a harmless prediction passes if the design does no harm' 0 fuzz -j 1 -n 2000 "$tree/scenarios/start/queue.fence"
+says '  old-receipt '
+says 'The cases that predict harm (today) were not tried.'
 
 # Each line that a question offers settles it, in every command.
 for file in transfer-half-done.fence two-invoices-one-number.fence; do
@@ -43,7 +59,7 @@ done
 check 'run offers a prediction of half-done work' 4 run transfer-half-done.fence
 with_line transfer-half-done.fence "$(offered 'If the case is meant to show this')"
 holds edited.fence 'violates whole-work'
-statuses edited.fence 0 - - 0
+statuses edited.fence 0 0 0 0
 sed '/^before /d' edited.fence >whole.fence
 check 'that prediction fails if the work is whole' 1 run whole.fence
 
