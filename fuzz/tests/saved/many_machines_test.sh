@@ -24,8 +24,9 @@ END
 chmod +x bin/fencepost
 export PATH="$PWD/bin:$PATH" PARALLEL_HOME="$PWD"
 
-follow() { # FOLDER COMMAND STATUS. The first two lines only set variables
-    (cd "$1" && sh -c "$(sed -n "1,2p; $(($2 + 2))p" ../recipe)") >out 2>err
+# follow FOLDER COMMAND STATUS. The first two lines only set variables. The merge gives 1 if the script would go on.
+follow() {
+    (cd "$1" && sh -c "$(sed -n "1,2p; $(($2 + 2))p" ../recipe) && [ $2 != 2 ]") >out 2>err
     status=$?
     if [ $status -eq "$3" ]; then good; else bad "command $2 gives $status, not $3"; fi
 }
@@ -59,8 +60,10 @@ follow whole 2 0
 for outcome in today:1 raft:0; do
     name="the whole recipe ends with ${outcome#*:} for case ${outcome%:*}, also under sh -e"
     sed "s/case today/case ${outcome%:*}/" recipe >killed/script
+    rm -f killed/found.fence
     (cd killed && sh -e script) >out 2>err
     status=$?
+    [ $status -ne 1 ] || is_there killed/found.fence
     if [ $status -eq "${outcome#*:}" ]; then good; else bad "it gives $status"; fi
 done
 conclude

@@ -175,8 +175,19 @@ for key in "$lessons"/*.key; do
         check_long "it passes the class check without a condition" 0 check -j 1 --strict=safe --case yours "$file"
         if head -n 1 out | grep -q '^SAFE: '; then good; else bad "$(head -n 1 out)"; fi
     fi
-    if [ "$lesson" = 15 ]; then set -- --find agreement; else set --; fi
-    check "it survives several faults of its may lines" 0 fuzz -j 1 -n 3000 --case yours "$@" "$file"
+    set -- fuzz -j 1 -n 3000 --case yours "$file"
+    case $lesson in
+    02)
+        check "several faults lead to that question too" 4 "$@"
+        says 'may a run end with wal = 164?'
+        ;;
+    05) # Waiting for a lease keeps two holders apart, but the voter has still forgotten its epoch.
+        check "after a lost disk and a pause, a token can repeat" 1 "$@"
+        complains 'violates one-vote, with 1 fault besides those in the file'
+        ;;
+    15) check "it keeps agreement under several faults" 0 "$@" --find agreement ;;
+    *) check "it survives several faults of its may lines" 0 "$@" ;;
+    esac
 done
 check "lesson 15 has no heartbeats, so after several lost messages an old leader never steps down" 1 \
     fuzz -j 1 -n 30000 --steps 1 --case yours 15-*.fence
