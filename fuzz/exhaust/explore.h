@@ -56,7 +56,7 @@ struct explore_options {
     uint64_t lesser;   /* of `wanted`: past one of these, it goes on: see wanted_past_lesser() */
     struct ties *ties; /* it adds those of its runs; NULL: nobody asks */
     const struct ties *only_tied; /* it plays only the sweeps that met one of these; NULL: all */
-    struct reduction *reduction;  /* with one fault, it leaves runs out while this is on; NULL: never */
+    struct reduction *reduction;  /* with one fault or `start`, it leaves runs out while this is on; NULL: never */
     /* Called now and then, with how far the last bound is, in thousandths; false: stop. NULL: nobody. */
     bool (*tick)(void *context, uint32_t bound, uint32_t thousandths, uint64_t steps);
     /* Called when `work` is used up. It returns a greater limit, with which the search goes on, or else 0. */

@@ -17,6 +17,7 @@
 
 #include "model/program/graph.h"
 #include "reports/check/checked.h"
+#include "reports/search/answer.h"
 #include "reports/text/template.h"
 #include "scenarios/src/files/encoding.h"
 #include "scenarios/src/runner/flow.h"
@@ -275,21 +276,22 @@ struct text checked_reduction(const struct checked *k, const struct design *d)
 {
     uint32_t reduced = 0, proved = 0;
     uint64_t samples = 0;
-    for (const struct check_cell *cell = d->cell; cell < d->cell + ROW_OWN_FAULTS; cell++) {
+    for (const struct check_cell *cell = &d->cell[ROW_NONE + 1]; cell < d->cell + ROW_OWN_FAULTS; cell++) {
         reduced += cell_is_reduced(cell);
-        proved += cell > d->cell && cell_is_harmless(cell->kind) && !cell_is_reduced(cell) &&
+        proved += cell_is_harmless(cell->kind) && !cell_is_reduced(cell) &&
                   approximations_of(&cell->search.reached) == 0;
         samples += cell_is_reduced(cell) ? cell->sample.played : 0;
     }
-    if (reduced == 0)
+    if (reduced_rows(d) == 0)
         return (struct text){0};
     const bool is_brief = design_worst(d) >= CELL_HALF_DONE;
     const uint32_t line = line_of_loop(&d->c->model, busiest_loop(d).line);
-    struct text t = PHRASE(
-        "[?In '{}', faults|Faults] of {#kind|kinds}[ ({})] were tried step by step, but not in every "
-        "round of a loop[?, such as that of line {}].",
-        k->n > 1, checked_design_title(k, (uint32_t)(d - k->design)), reduced,
-        k->o->verbose ? rows_text(reduced_rows(d)) : (struct text){0}, line > 0, line);
+    const struct text kinds = k->o->verbose ? rows_text(reduced_rows(d) & ~ROW_BIT(ROW_NONE)) : (struct text){0};
+    struct text t = PHRASE("[?in '{}', ][?start times[? and ]][?faults of {#kind|kinds}[ ({})]]", k->n > 1,
+                           checked_design_title(k, (uint32_t)(d - k->design)), cell_is_reduced(&d->cell[ROW_NONE]),
+                           reduced > 0, reduced > 0, reduced, kinds);
+    t = as_sentence(PHRASE("{} were tried step by step, but not in every round of a loop[?, such as that of line {}]",
+                           t, line > 0, line));
     SAY(&t, "[? {:grouped} random runs found no harm either.]", !is_brief && samples > 1, samples);
     SAY(&t, "[? The search of {#other kind|other kinds} was complete.]", !is_brief && proved > 0, proved);
     return t;
@@ -301,6 +303,8 @@ struct text checked_way_to_proof(const struct checked *k)
     const struct design *d = &k->design[k->shown];
     if (reduced_rows(d) == 0 || design_worst(d) >= CELL_HALF_DONE)
         return (struct text){0};
+    if (d->work_for_proof == 0 && k->stopped == NULL && cell_is_reduced(&d->cell[ROW_NONE]))
+        return PHRASE("for a proof of all start times, raise --work");
     if (d->work_for_proof == 0)
         return PHRASE("the proof ended because {}; let it run longer", k->stopped != NULL ? k->stopped : "it failed");
     return PHRASE("for a proof, add {} (a rough estimate)", work_option(k, 4 * d->work_for_proof / (d->work + 1) + 1));

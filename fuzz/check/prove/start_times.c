@@ -4,11 +4,15 @@
  */
 #include "fuzz/check/prove/start_times.h"
 
+#include <stdlib.h>
+
 #include "fuzz/check/base/row_search.h"
+#include "fuzz/check/prove/approximation.h"
 #include "fuzz/check/prove/reached.h"
 #include "fuzz/check/prove/row.h"
 #include "fuzz/check/prove/timed_space.h"
 #include "fuzz/exhaust/explore.h"
+#include "fuzz/exhaust/reduction.h"
 #include "fuzz/safeguards/trial.h"
 #include "fuzz/schedules/order.h"
 #include "fuzz/schedules/phases.h"
@@ -18,22 +22,41 @@ struct start_search {
     struct space *sp; /* its runs are long enough for the latest start */
     rule_set wanted;  /* the rules that are looked for: harm, and half-done work (WHOLE_WORK_WANTED) */
     uint64_t work_left;
+    uint64_t work_for_reduction; /* what the sweeps get anew if the exact ones run out of work; 0: they stay exact */
+    struct reduction *reduction; /* from then on; else NULL */
 };
+
+/* A worker that loops for ever gives its rival a new start in each round. As for faults, a reduced search then tries
+ * each situation once, and the answer is no proof. False: the sweeps cannot become reduced ones. */
+static bool begin_to_reduce(struct start_search *search)
+{
+    if (!CAN_REDUCE || search->work_for_reduction == 0 || search->reduction != NULL)
+        return false;
+    search->reduction = calloc(1, sizeof *search->reduction);
+    if (search->reduction == NULL)
+        return false;
+    search->reduction->is_on = search->cell->search.reached.is_reduced = true;
+    search->work_left = search->work_for_reduction;
+    return true;
+}
 
 /* Tries each start of the worker from `least` to `most`. The sweep ends at harm, but goes on past half-done work. In
  * its result, `rest` says how it ended apart from a finding, and `by_order` has the harm that is due to the order. */
 static struct explored sweep_starts(struct start_search *search, uint16_t process, ns least, ns most, rule_set wanted)
 {
-    const struct explore_options o = {.wanted = wanted,
-                                      .lesser = wanted & WHOLE_WORK_WANTED,
-                                      .memory = STATE_BYTES,
-                                      .work = search->work_left + 1, /* 0 would mean no limit */
-                                      .start = start_step(search->sp, process, most),
-                                      .least_start = least};
+    struct explore_options o = {.wanted = wanted,
+                                .lesser = wanted & WHOLE_WORK_WANTED,
+                                .memory = STATE_BYTES,
+                                .start = start_step(search->sp, process, most),
+                                .least_start = least};
     struct explored swept;
-    explore(search->sp, &o, &swept);
-    search->work_left = work_minus(search->work_left, swept.work);
-    search->cell->harmless_runs += swept.harmless;
+    do {
+        o.work = search->work_left + 1; /* 0 would mean no limit */
+        o.reduction = search->reduction;
+        explore(search->sp, &o, &swept);
+        search->work_left = work_minus(search->work_left, swept.work);
+        search->cell->harmless_runs += swept.harmless;
+    } while (!swept.found && swept.rest == EXPLORE_STEPS && begin_to_reduce(search));
     return swept;
 }
 
@@ -166,9 +189,11 @@ struct timing find_harmful_start(const struct design *d, struct space *written, 
                                       .sp = sp,
                                       .wanted = space_judged_rules(sp, rules & ~RULE_BIT(INV_LINEARIZABLE)),
                                       .work_left = d->o->work / SHARE_STARTS};
+        search.work_for_reduction = design_may_reduce(d) ? search.work_left : 0;
         search_prepare(sp, search.wanted & ~WHOLE_WORK_WANTED, &cell->search.reached.excused);
         sp->passes_over_order = true; /* harm that is due to the order goes to `by_order`, and is no finding */
         worst = search_workers(&search, written);
+        free(search.reduction);
         sp->passes_over_order = false;
         space_note_excuses_in(sp, NULL);
         cell->search.asked |= trial_asked(d->bare, sp);

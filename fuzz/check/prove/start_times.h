@@ -19,7 +19,7 @@
  * periodic node is its start within its first period.
  *
  * A worker whose sweep does not finish must get its bit in the cell's `open_starts`. Otherwise the answer would claim
- * that all its starts were tried.
+ * that all its starts were tried. For the same reason, a reduced sweep (fuzz/exhaust/reduction.h) sets `is_reduced`.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_START_TIMES_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_START_TIMES_H

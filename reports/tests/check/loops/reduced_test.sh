@@ -47,6 +47,29 @@ says 'SAFE: '
 check "with less work, the same design gets no proof" 1 check batch.fence --work 1% --strict=safe
 says 'NO HARM FOUND'
 
+cat >turns.fence <<'END'
+fencepost 2
+case today with store-token holds
+lock turn central ttl 10s
+store db n 0
+node w1 w2
+w1, w2:
+  repeat 60:
+    acquire turn
+    read db/n as x
+    work 1s
+    write db/n x + 1
+    release turn
+    wait 700ms
+may duplicate w1 -> db
+ignore rule one-request
+END
+check "too many start times get a reduced search too" 0 check turns.fence --work 1%
+says 'NO HARM FOUND. This is no proof'
+says 'Start times and faults of 1 kind were tried step by step, but not in every round of a loop'
+check "so the row without faults is not called safe" 0 check turns.fence --work 1% --json
+says '"row":"none","result":"no-harm-found"'
+
 check "harm that needs one certain round is still found" 1 check "$loops/reduced-search-misses-this.fence" --work 20%
 says 'NOT SAFE: lost update'
 
