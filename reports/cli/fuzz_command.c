@@ -147,12 +147,14 @@ int fuzz_complain_calm(const struct looked *k, struct culprit c)
     return front_worse(STATUS_FAILED, say_calm(k, c, &bugs));
 }
 
+static bool is_saved(const struct looked *k) { return HAS_FOLDERS && k->keep != NULL; }
+
 /* The file's own run breaks a rule that --find names, so that run is the finding. */
 static int put_own_run(struct looked *k)
 {
     struct search *s = k->cs.search;
     s->found = !k->o->look.keep_going;
-    if (k->keep == NULL)
+    if (!is_saved(k))
         return put_found(k);
     return fuzz_state_note_own(k);
 }
@@ -176,7 +178,7 @@ static int judge_own_run(struct looked *k, bool *goes_on)
     *goes_on = false;
     while (search_calm_breaks(k->cs.search, &c)) {
         struct discovery d = {.culprit = c, .at = k->cs.search->player->found_at};
-        if (k->keep == NULL && !stated_first(k->cs.search->player, &k->cs.shrinks, SCHEDULE_MAX, &d))
+        if (!is_saved(k) && !stated_first(k->cs.search->player, &k->cs.shrinks, SCHEDULE_MAX, &d))
             return front_no_memory();
         k->cs.search->found = !same_culprit(c, d.culprit);
         if (!k->o->look.keep_going && !policy_prefer_strong(&k->cs, k->cs.search->player, &d))
@@ -188,7 +190,7 @@ static int judge_own_run(struct looked *k, bool *goes_on)
             return fuzz_complain_calm(k, c);
         status = put_own_run(k);
         k->cs.target.wanted &= ~culprit_bit(c);
-        if (status != STATUS_FAILED || k->keep == NULL)
+        if (status != STATUS_FAILED || !is_saved(k))
             return status;
         if (k->o->format == FORMAT_JSON && (!k->o->look.keep_going || k->cs.target.wanted == 0))
             return put_calm(k, c, &(struct bug_search){0});
@@ -227,11 +229,11 @@ static int search_and_answer(struct looked *k)
     const int status = front_worse(k->saving, fuzz_findings(k) > 0 ? STATUS_FAILED : STATUS_GOOD);
     if (k->cs.end == ROUND_NO_MEMORY || k->cs.end == ROUND_BROKEN)
         return fuzz_complain_round(k);
-    if (k->cs.end == ROUND_FOUND && !k->o->look.keep_going && (k->keep == NULL || looking_stopped()))
+    if (k->cs.end == ROUND_FOUND && !k->o->look.keep_going && (!is_saved(k) || looking_stopped()))
         return put_found(k);
     if (k->cs.end == ROUND_FOUND && !k->o->look.keep_going)
         return end_found(k, front_worse(fuzz_state_note(k), STATUS_FAILED));
-    return front_worse(front_worse(status, fuzz_state_save(k)), fuzz_put_nothing(k));
+    return front_worse(front_worse(status, is_saved(k) ? fuzz_state_save(k) : STATUS_GOOD), fuzz_put_nothing(k));
 }
 
 static int open_search(struct looked *k)
@@ -268,8 +270,8 @@ static int judge_seeds(struct looked *k, bool *goes_on)
     if (!*goes_on && !policy_prefer_strong(&k->cs, k->cs.search->player, d))
         return front_no_memory();
     if (!same_culprit(c, d->culprit))
-        return k->keep != NULL ? end_found(k, put_own_run(k)) : put_own_run(k);
-    if (k->keep != NULL)
+        return is_saved(k) ? end_found(k, put_own_run(k)) : put_own_run(k);
+    if (is_saved(k))
         return *goes_on ? fuzz_state_note_seed(k, c) : end_found(k, fuzz_state_note_seed(k, c));
     struct text json = {0};
     k->cs.search->found = true;
@@ -281,7 +283,7 @@ static int look_into(struct loaded *l, uint32_t i, const struct options *o, void
 {
     struct looked k = {.cs = finding_search(o), .o = o, .keep = keep};
     bool goes_on = false;
-    k.cs.save = keep != NULL ? fuzz_state_round : NULL;
+    k.cs.save = is_saved(&k) ? fuzz_state_round : NULL;
     looking_tell_unrepeatable(l, i, o);
     int status = target_open_to_search(&k.cs.target, l, i, o);
     if (status == STATUS_GOOD)
@@ -291,7 +293,7 @@ static int look_into(struct loaded *l, uint32_t i, const struct options *o, void
     if (goes_on)
         status = judge_seeds(&k, &goes_on);
     if (goes_on && status <= STATUS_FAILED) {
-        status = fuzz_state_take_up(&k);
+        status = is_saved(&k) ? fuzz_state_take_up(&k) : STATUS_GOOD;
         if (status == STATUS_FAILED && !o->look.keep_going)
             status = end_found(&k, status);
         else if (status <= STATUS_FAILED)
@@ -338,20 +340,20 @@ static int look_into_all(struct loaded *l, const struct options *o)
     struct chosen_cases chosen;
     struct keep keep = {.lock = -1};
     struct shards shards = {0};
-    const bool is_saved = HAS_FOLDERS && o->look.state != NULL, is_shard = HAS_FOLDERS && o->look.shards > 0;
+    const bool has_folder = HAS_FOLDERS && o->look.state != NULL, is_shard = HAS_FOLDERS && o->look.shards > 0;
     int status = choose_cases(l, o, &chosen), worst = STATUS_GOOD;
-    if (status == STATUS_GOOD && is_saved)
+    if (status == STATUS_GOOD && has_folder)
         status = fuzz_state_open(l, o, &keep);
     if (status == STATUS_GOOD && is_shard)
         worst = search_cases(l, o, &chosen, fuzz_shard_case, &shards);
     else if (status == STATUS_GOOD)
-        worst = search_cases(l, o, &chosen, look_into, is_saved ? &keep : NULL);
+        worst = search_cases(l, o, &chosen, look_into, has_folder ? &keep : NULL);
     if (worst < STATUS_WRONG && is_shard && looking_stopped())
         front_complain("the shard was interrupted, so nothing was written. Run it again");
     else if (worst < STATUS_WRONG && is_shard)
         worst = front_worse(worst, fuzz_shards_put(o, &shards));
     shards_free(&shards);
-    if (is_saved)
+    if (has_folder)
         keep_close(&keep);
     return front_worse(worst, status);
 }

@@ -33,7 +33,7 @@ static int complain_keep(const struct looked *k, enum keep_result result)
 
 int fuzz_state_save(struct looked *k)
 {
-    if (k->keep == NULL || k->cut)
+    if (k->cut)
         return STATUS_GOOD;
     enum keep_result result = keep_save(k->keep, k->cs.search, k->found, k->n_found);
     k->saved = machine_now();
@@ -244,8 +244,6 @@ static int check_findings(struct looked *k)
 
 int fuzz_state_take_up(struct looked *k)
 {
-    if (k->keep == NULL)
-        return STATUS_GOOD;
     enum keep_result result = keep_load(k->keep, k->cs.search, &k->found, &k->n_found);
     if (result == KEEP_NONE)
         return fuzz_state_save(k);

@@ -32,9 +32,9 @@ struct shrinking {
     const char *why;       /* it is none */
     char *bytes;           /* of the second operand; NULL: there is none */
     size_t n;
-    bool is_of_seed;       /* the failure in those records is a seed, which the scenario now has */
-    struct text json;      /* the beginning of its object */
-    struct shards records; /* what it is, if it is that */
+    bool is_of_seed;         /* the failure in those records is a seed, which the scenario now has */
+    struct text json;        /* the beginning of its object */
+    struct shards records;   /* what it is, if it is that */
     struct options for_harm; /* those of the search, if it has looked for harm unasked */
 };
 

@@ -57,11 +57,19 @@ function searchedRule(rule) {
   return rule === "always" ? "an `always` line" : `the rule ${rule}`;
 }
 
+/** @param {Question} question @returns {string} */
+function questionText({ text, forbid, accept }) {
+  const answers = [forbid, accept].filter(answer => answer.line).map(answer => `${answer.text} \`${answer.line}\`.`);
+  return `Question: ${text} ${answers.join(" ")}`;
+}
+
 /** @param {Searched} result  without a finding @param {string} caseName @returns {string} */
-function whyNoBreak({ calm, end, schedules, without_end }, caseName) {
+function whyNoBreak({ calm, end, schedules, without_end, questions }, caseName) {
   if (calm) return `Case ${caseName} already violates ${searchedRule(calm)}. Remove its faults, or choose a case that holds.`;
   const opening = { "interrupted": "Stopped. ", "out of time": "The search ran out of time. " }[end] ?? "";
   const unfinished = without_end ? ` ${countRuns(without_end)} stopped at an error or a limit.` : "";
+  if (questions?.length)
+    return `${opening}Case ${caseName} is undecided after ${countRuns(schedules)}.${unfinished} ${questions.map(questionText).join(" ")}`;
   return `${opening}Nothing found in case ${caseName} after ${countRuns(schedules)}.${unfinished} ` +
     "This is a sample, and no proof.";
 }

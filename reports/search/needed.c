@@ -92,8 +92,7 @@ static void add_skipped(const struct target *target, const struct options *o)
     for (uint32_t i = 0; o->look.skipped != NULL && i < scenario_cases(s) && i < TARGETS_MAX; i++)
         if (o->look.skipped[i])
             SAY(&names, "[?, ]{:shown}", names.n > 0, scenario_case_name(s, i));
-    answer_add(ANSWER_NOTE, target->name,
-               PHRASE("[the cases that predict harm ({}) were not tried]", names));
+    answer_add(ANSWER_NOTE, target->name, PHRASE("[the cases that predict harm ({}) were not tried]", names));
 }
 
 void looking_add_needed(struct text *t, const struct target *target, const struct options *o, uint32_t faults,

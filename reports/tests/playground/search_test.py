@@ -25,6 +25,14 @@ def test_it_finds_the_native_break_adds_it_and_explains_it(tab):
     assert tab.js("app.text") == CALM and not tab.text("#search-status")
 
 
+def test_an_open_question_is_no_pass(tab):
+    text = "fencepost 2\nstore db a 100 b 100\nnode app\napp:\n  write db/a 90\n  write db/b 110\nmay crash app\n"
+    tab.show(text, "today")
+    status = search(tab)
+    assert "Case today is undecided" in status and "`ignore rule whole-work`" in status, status
+    assert "Nothing found" not in status
+
+
 def test_a_long_search_shows_progress_and_can_be_stopped(tab):
     tab.show(CALM, "fenced")
     tab.js("""new Promise(done => {
