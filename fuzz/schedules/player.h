@@ -183,6 +183,7 @@ struct player {
     /* the schedule is read from bytes (input.h): its addresses have their low 32 bits alone, and what may not strike at
      * a point, or would be one too many, does not. `made` has whole addresses */
     bool low_addresses;
+    bool drops_late_faults;    /* a fault whose point has moved beyond the space's last_start does not strike */
     bool sampling;             /* see player_set_sampling() */
     bool is_brief;             /* its runs stop at the space's `brief_end`, unless they find something */
     bool note_points;          /* keep points[] */

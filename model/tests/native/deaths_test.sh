@@ -84,7 +84,7 @@ END
     if [ -n "$sanitizer" ]; then
         name="a leak names no place if the sanitizer knows none"
         ASAN_OPTIONS=symbolize=0 ./sim run found.fence >out 2>err
-        says 'it leaks memory that it allocated.'
+        if grep -q 'it leaks memory that it allocated$' out; then good; else bad "it has other words"; fi
     fi
     # With this limit only the signal can end the callback. Status 137 means that it took over a second.
     for death in LOOPS BLOCKS; do
