@@ -31,9 +31,9 @@
 /** @typedef {{folder: string, name: string, title: string, text: string, markdown: string}} LibraryFile */
 /** @typedef {{invariant: string, faults: string[], scenario: string}} Finding */
 /** @typedef {{text: string, line: string}} QuestionAnswer */
-/** @typedef {{text: string, forbid: QuestionAnswer, accept: QuestionAnswer}} Question */
+/** @typedef {{text: string, forbid: QuestionAnswer, accept: QuestionAnswer}} OpenQuestion */
 /**
- * @typedef {{end: string, schedules: number, without_end?: number, calm?: string, finding?: Finding, questions?: Question[]}} Searched
+ * @typedef {{end: string, schedules: number, without_end?: number, calm?: string, finding?: Finding, questions?: OpenQuestion[]}} Searched
  * This is what `fuzz --json` prints.
  */
 /** @typedef {{cell: string, caseName: string, own: boolean, faults: string[]}} CellRun  own: the run has the file's own faults */

@@ -57,7 +57,7 @@ function searchedRule(rule) {
   return rule === "always" ? "an `always` line" : `the rule ${rule}`;
 }
 
-/** @param {Question} question @returns {string} */
+/** @param {OpenQuestion} question @returns {string} */
 function questionText({ text, forbid, accept }) {
   const answers = [forbid, accept].filter(answer => answer.line).map(answer => `${answer.text} \`${answer.line}\`.`);
   return `Question: ${text} ${answers.join(" ")}`;

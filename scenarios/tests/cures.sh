@@ -7,7 +7,7 @@ last_case() { awk '$1 == "case" { name = $2 } END { print name }' "$1"; }
 
 # proven FILE: the last case holds, and a complete search finds no single fault that breaks it.
 proven() {
-    check "the cure of ${1#"$tree"/} survives every fault" 0 exhaust --faults 1 --case "$(last_case "$1")" "$1"
+    check "the cure of ${1#"$tree"/} survives every fault" 0 exhaust --faults 1 --steps 40 --case "$(last_case "$1")" "$1"
     says 'The search is complete'
     silent
 }

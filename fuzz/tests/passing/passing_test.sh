@@ -32,7 +32,7 @@ check '--find harm asks too' 4 fuzz -j 1 -n 500 --find harm two-invoices-one-num
 
 # A case that predicts only an overlap is searched for harm, also beside a case that holds.
 with_line harm-behind-harmless-prediction.fence '[today] at 2s: pause w2 for 1ms'
-sed 's/^case .*/&\ncase calm with store-token holds\n[calm] may delay up to 1ms/; s/^at 1s/[today] &/' edited.fence >two.fence
+sed_lines 's/^case .*/&\ncase calm with store-token holds\n[calm] may delay up to 1ms/; s/^at 1s/[today] &/' edited.fence >two.fence
 check 'the case that holds passes by itself' 0 fuzz -j 1 -n 2000 --case calm two.fence
 statuses two.fence 0 1 1 1
 check 'that search is the same as with --find harm' 1 fuzz -j 1 -n 2000 --find single-grant two.fence
