@@ -26,8 +26,8 @@ struct start_search {
     struct reduction *reduction; /* from then on; else NULL */
 };
 
-/* A worker that loops for ever gives its rival a new start in each round. As for faults, a reduced search then tries
- * each situation once, and the answer is no proof. False: the sweeps cannot become reduced ones. */
+/* Called when the exact sweeps have used up their work, as when each round of a loop gives a rival a new start. The
+ * reduced search tries each situation once, so the answer is no proof. False: the sweeps stay exact. */
 static bool begin_to_reduce(struct start_search *search)
 {
     if (!CAN_REDUCE || search->work_for_reduction == 0 || search->reduction != NULL)
