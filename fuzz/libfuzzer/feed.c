@@ -118,7 +118,6 @@ enum fed feed_input(struct feed *f, const uint8_t *data, size_t n)
         f->spared++;
     } else {
         f->player->low_addresses = true;
-        f->player->drops_late_faults = false;
         bool played = play(f, f->player, &s);
         set_last(f, data, n, played);
         if (!played)
@@ -196,7 +195,6 @@ static void begin_child(struct feed *f, uint32_t seed)
     f->player->phase_seed = sample_hash(seed, 33);
     f->player->order_seed = sample_hash(seed, 37);
     f->player->low_addresses = false;
-    f->player->drops_late_faults = true; /* else mutations drift into the time in which a run only settles */
     f->player->draws.log = f->passed;
     f->played++;
     f->last_good = false;

@@ -396,7 +396,7 @@ static void report(struct player *p)
 #undef X
     };
     struct discovery d = {.schedule = p->made, .culprit = p->culprit};
-    p->low_addresses = p->drops_late_faults = false;
+    p->low_addresses = false;
     p->draw = NULL;
     if (!policy_prefer_strong(&search, p, &d))
         give_up("no memory", "");

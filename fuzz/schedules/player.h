@@ -183,7 +183,6 @@ struct player {
     /* the schedule is read from bytes (input.h): its addresses have their low 32 bits alone, and what may not strike at
      * a point, or would be one too many, does not. `made` has whole addresses */
     bool low_addresses;
-    bool drops_late_faults;    /* a fault whose point has moved beyond the space's last_start does not strike */
     bool sampling;             /* see player_set_sampling() */
     bool is_brief;             /* its runs stop at the space's `brief_end`, unless they find something */
     bool note_points;          /* keep points[] */
@@ -249,6 +248,9 @@ void player_set_sampling(struct player *p, bool sampling);
 
 /* Plays it from the start. False: no memory. schedule NULL: the calm run. It may be &p->made. */
 bool player_play(struct player *p, const struct schedule *schedule);
+
+/* False: its last run is only counted, because it stopped at an error or a limit, or for the space's `no_signs`. */
+bool player_was_judged(const struct player *p);
 
 /* The points of its last run at which a fault could begin. */
 static inline uint32_t player_open_points(const struct player *p)

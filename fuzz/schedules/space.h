@@ -116,7 +116,9 @@ struct space {
     rule_set only_if_harm; /* rules whose findings count only with SEVERITY_HARM: see space_count_only_harm() */
     rule_set excusable;    /* those of them that a result may excuse, so that they count only once a run is over */
     rule_set seen; /* the rules by which its runs so far did harm or left work half done, RUN_QUESTIONS, and SEEN_x */
-    rule_set no_signs;        /* the case predicts that they break, so a sample that breaks one shows no sign of harm */
+    /* The case predicts that these rules break without harm. If a sample breaks one and its result cannot be compared,
+     * it is only counted, like one that stops at a limit. Any other such run leaves the search undecided. */
+    rule_set no_signs;
     bool counts_not_compared; /* a finding with SEVERITY_NOT_COMPARED counts as one with harm does */
     /* What names a stored search: the rules that its options ask for. Earlier versions had the second with --strict. */
     rule_set keyed, keyed_if_strict;

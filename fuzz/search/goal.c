@@ -171,7 +171,7 @@ enum space_problem goal_open(const struct goal *g, const struct scenario *s, uin
     *wanted = choose_wanted(g, sp, harms);
     sp->draws_phases = g->phases && space_has_phases(sp);
     sp->draws_starts = g->phases;
-    sp->no_signs = g->merges_states || g->predicted.harm ? 0 : g->predicted.named;
+    sp->no_signs = g->merges_states ? 0 : g->predicted.harmless;
     sp->passes_over_order = sp->c.confirmed >> DOUBT_TOGETHER & 1;
     sp->settling = SETTLES_FINDINGS;
     const bool has_end = sp->c.n_random_lines == 0 || !has_end_line(&sp->c) || !(*wanted & RULES_OF_FILE) ||

@@ -136,7 +136,7 @@ static struct answer_words advice_for_grant(const struct subject *s)
     if (s->is_queue)
         return (struct answer_words){PHRASE("If it matters, give their workers a step such as:"),
                                      PHRASE("effect \"done\"")};
-    if (strchr(s->text, '.') == NULL)
+    if (s->is_table)
         return (struct answer_words){.words = PHRASE("If it matters, keep that row in a table without `as lock`.")};
     return (struct answer_words){.words = PHRASE("If it matters, give that data a column that no claim sets.")};
 }
@@ -177,7 +177,7 @@ static struct text why_unjudged(const struct design *d, const struct uncompared 
         return PHRASE("the jobs of {:shown} change nothing, so no result shows how many there are", name);
     if (u->kind == UNCOMPARED_IN_GRANT)
         return PHRASE("[?the rows of {:shown} are taken for locks|it is taken for a part of the lock or job]",
-                      strchr(name, '.') == NULL, name);
+                      s->is_table, name);
     if (lacks_only_progress(u, s))
         return PHRASE("your requirements held even when [?every|a] write of {:shown} was left out", u->may_be_missing,
                       name);

@@ -172,7 +172,10 @@ void looking_json_limits(struct text *t, const struct target *target)
 struct text stops_text(uint64_t stops)
 {
     struct text t = {0};
-    for (uint64_t left = stops; left != 0; left &= left - 1)
-        SAY(&t, "[?; or ]{}", left != stops, run_stop_text(lowest_bit(left)));
-    return PHRASE("stopped [early ({})|at an error or a limit]", t);
+    if (stops == STOP_NOT_COMPARED)
+        return PHRASE("had a result that could not be compared");
+    for (uint64_t left = stops & ~STOP_NOT_COMPARED; left != 0; left &= left - 1)
+        SAY(&t, "[?; or ]{}", t.n > 0, run_stop_text(lowest_bit(left)));
+    return PHRASE("stopped [early ({})|at an error or a limit][?, or had a result that could not be compared]", t,
+                  (stops & STOP_NOT_COMPARED) != 0);
 }

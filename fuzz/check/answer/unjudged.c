@@ -11,8 +11,6 @@
  */
 #include "fuzz/check/answer/unjudged.h"
 
-#include <string.h>
-
 #include "fuzz/check/base/row_search.h"
 #include "fuzz/check/prove/timed_space.h"
 
@@ -171,7 +169,7 @@ static bool is_asked_with_its_table(const struct design *d, const struct answer 
     result_subject(d->judge, u->subject, &column);
     for (const struct uncompared *other = a->unjudged.row; other < LIST_END(&a->unjudged); other++) {
         result_subject(d->judge, other->subject, &table);
-        const bool is_its_table = table.owner == column.owner && strchr(table.text, '.') == NULL;
+        const bool is_its_table = table.is_table && table.owner == column.owner;
         if (other->kind == UNCOMPARED_EXPIRES && other->subject != u->subject && is_its_table)
             return true;
     }

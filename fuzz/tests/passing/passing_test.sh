@@ -46,6 +46,18 @@ check 'a harmless prediction passes if the design does no harm' 0 fuzz -j 1 -n 2
 says '  old-receipt '
 says 'The cases that predict harm (today) were not tried.'
 
+# After so many restarts, the result of a run is not compared.
+restarts() {
+    printf '[old-receipt] after worker-2 updates orders%s: crash worker-2 for %s\n' \
+        '' 5s /order-42 10s ' #6' 10s ' #11' 20s ' #14' 30s ' #19' 5s
+}
+{ cat "$tree/scenarios/start/queue.fence" && restarts; } >restarts.fence
+check "a prediction is not harmless if its own run cannot be compared" 4 fuzz -j 1 -n 500 restarts.fence
+complains 'whether that does harm is undecided'
+{ cat "$tree/scenarios/start/queue.fence" && restarts | sed '$d'; } >fewer.fence
+check "if it can, such samples are counted" 0 fuzz -j 1 -n 2000 --case old-receipt --find harm fewer.fence
+says 'had a result that could not be compared'
+
 # Each line that a question offers settles it, in every command.
 for file in transfer-half-done.fence two-invoices-one-number.fence; do
     check "the question about $file" 4 run "$file"

@@ -400,6 +400,7 @@ void result_subject(const struct result_judge *j, uint32_t subject, struct subje
     out->keys_vary = traits & TRAIT_KEYS_VARY;
     out->is_effect = subject >= subjects->effects;
     out->is_queue = subject_is_queue(subjects, subject);
+    out->is_table = subject >= subjects->tables && subject < subjects->queues;
     out->owner = subject_owner(subjects, subject);
     subject_text(subjects, subject, out->text);
 }

@@ -25,6 +25,7 @@ struct prediction prediction_of_run(const struct run *own)
     for (uint32_t i = 0; i < own->c->n_expected; i++)
         predicted.named |= own->c->expected[i].rules;
     predicted.harm = own->judgement.severity == SEVERITY_HARM;
+    predicted.harmless = own->judgement.severity < SEVERITY_NOT_COMPARED ? predicted.named : 0;
     predicted.half_done = predicted.named >> INV_WHOLE_WORK & 1 && run_of_result(own)->result.kind == RESULT_HALF_DONE;
     return predicted;
 }

@@ -32,8 +32,9 @@ enum case_standing standing_of(struct case_facts facts);
 
 struct prediction {
     bool harm;
-    bool half_done; /* it says `violates whole-work`, and its own run does that. So that is no question */
-    rule_set named; /* the rules after `violates` */
+    bool half_done;    /* it says `violates whole-work`, and its own run does that. So that is no question */
+    rule_set named;    /* the rules after `violates` */
+    rule_set harmless; /* the same, if its own run was judged in full and does no harm; else none */
 };
 /* From the case's own run, which was replayed FOR_JUDGEMENT. */
 struct prediction prediction_of_run(const struct run *own);

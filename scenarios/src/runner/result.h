@@ -245,6 +245,7 @@ struct subject {
     bool unwatched; /* peers share it, and no requirement is about it */
     bool keys_vary; /* the keys of its rows or side effects differ from run to run, and are left out */
     bool is_effect, is_queue;
+    bool is_table;               /* it is which rows a table has, and none of its columns */
     name_id owner;               /* its store, table, queue or effect */
     char text[PLACE_TEXT_BYTES]; /* as `ignore` names it */
 };

@@ -256,7 +256,7 @@ static const struct {
 uint64_t run_stop(const struct run *r)
 {
     const int32_t code = sim_fail_code(r->sim);
-    ASSERT(code < FIRST_LIMIT_STOP);
+    ASSERT(code < (int32_t)lowest_bit(STOP_NOT_COMPARED));
     if (code > 0)
         return UINT64_C(1) << code;
     for (uint32_t i = 0; i < LIMIT_STOPS && (r->end == END_STEPS || r->end == END_FULL); i++)

@@ -294,6 +294,7 @@ bool run_has_error(const struct run *r); /* of the scenario. A full capacity is 
 bool is_passing_overlap(const struct run *r, const struct violation *v);
 /* The error or limit at which the run has stopped, as one bit of a set; 0: none. */
 uint64_t run_stop(const struct run *r);
+#define STOP_NOT_COMPARED (UINT64_C(1) << 57) /* a further bit of that set, for a sample without a judged result */
 const char *run_stop_text(uint32_t bit);
 
 /* The answer to question i, as an index into compiled.choices; NONE32: none, several, or it was not judged. */

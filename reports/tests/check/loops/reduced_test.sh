@@ -70,6 +70,37 @@ says 'Start times and faults of 1 kind were tried step by step, but not in every
 check "so the row without faults is not called safe" 0 check turns.fence --work 1% --json
 says '"row":"none","result":"no-harm-found"'
 
+cat >late.fence <<'END'
+fencepost 2
+case today holds
+lock turn central ttl 10s
+store db n 0 m 0
+node w1 w2
+w1:
+  repeat 200:
+    acquire turn
+    read db/n as x
+    work 1s
+    write db/n x + 1
+    release turn
+    wait 700ms
+  read db/m as y
+  work 1s
+  write db/m y + 1
+w2:
+  acquire turn
+  read db/m as y
+  write db/m y + 1
+  release turn
+may step wall w2
+ignore rule one-request
+END
+program=$fencepost fencepost=${fencepost%/*}/without
+check "it finds the harm of a start after the last round" 1 samples check late.fence --work 1% -j 1
+says 'start w2 at 5m43s'
+check "where the exact search runs out of work" 4 samples,reduced check late.fence --work 1% -j 1
+fencepost=$program
+
 check "harm that needs one certain round is still found" 1 check "$loops/reduced-search-misses-this.fence" --work 20%
 says 'NOT SAFE: lost update'
 
