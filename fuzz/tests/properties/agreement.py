@@ -42,6 +42,8 @@ def is_beyond(cell, search):
 def searches_agree(name, text, design):
     harmful = [c for c in design["cells"] if c["result"] == "harm" and c["row"] not in ("own-faults", "several")]
     is_safe = worst_found(design) in ("safe", "two-holders", "half-done")
+    # `check` asks about harm that needs other start times, and `fuzz` reports it.
+    asks_about_starts = any(q["accept"]["line"] == "ignore rule any-start-time" for q in design.get("questions", []))
     searches = ["exhaust", "--faults", "1", *STEPS], ["fuzz", "-n", "500", "-j", "1", "--seed", str(SEED)]
     for command, *options in searches:
         for find in ([], ["--find", "harm"]):
@@ -56,7 +58,8 @@ def searches_agree(name, text, design):
                 # After many restarts, the final data is not compared. The search then ends as undecided.
                 is_undecided = finding.get("severity") == "not-compared" and len(finding["faults"]) > 1
                 expect(does_harm or is_undecided or not find, f"{what} finds only harm", finding["scenario"])
-                expect(not (is_safe and does_harm and len(finding["faults"]) <= 1),
+                is_asked = asks_about_starts and any(line.startswith("start ") for line in finding.get("timing", []))
+                expect(is_asked or not (is_safe and does_harm and len(finding["faults"]) <= 1),
                        f"{what} finds no harm where `check` finds none", finding["scenario"])
             elif answer.get("complete"):
                 seen["complete"] += 1

@@ -113,6 +113,10 @@ for seed in range(SEED, SEED + COUNT):
     if is_fenced:
         racing = text.replace("wait 30s", "wait 5s") + "may pause a b\nmay delay\n"
         answer = ask("fuzz", racing, "--find", "no-stale-write", "-n", "500", "-j", "1", "--seed", str(seed))[0]
-        expect(answer.get("end") == "nothing found", f"seed {seed}: no pause or delay gets past the token",
+        # No design handles a timeout, so some leave their work undone, or a leader that never resigns. The search shows
+        # such harm only after it has used its whole budget for the rule that --find names.
+        has_other_harm = answer.get("finding", {}).get("invariant") == "right-result"
+        expect(answer.get("end") == "nothing found" or has_other_harm,
+               f"seed {seed}: no pause or delay gets past the token",
                answer.get("finding", {}).get("scenario", answer))
 conclude("fenced", "outside", "stale")
