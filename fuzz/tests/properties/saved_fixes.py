@@ -46,7 +46,8 @@ def check_saved(path, answer, saved, budget):
     expect(is_as_claimed,
            f"{path.name}: the saved fix has another verdict than was claimed", [fix["text"], again["answer"]])
     # A small budget may not suffice for the requirements, which the search for a fix does not judge one by one.
-    is_open = again["answer"].startswith("UNDECIDED") and not ("--work" in budget and "too many" in again["answer"])
+    # A question begins with "UNDECIDED,". It is about what the user wants, so no fix can answer it.
+    is_open = again["answer"].startswith("UNDECIDED:") and not ("--work" in budget and "too many" in again["answer"])
     expect(fix["partial"] or "was found to do" in fix["text"] or not is_open,
            f"{path.name}: the saved fix is undecided", [fix["text"], again["answer"]])
     seen["partial fixes" if fix["partial"] else "fixes"] += 1
