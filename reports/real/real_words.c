@@ -144,11 +144,11 @@ static const struct real_line *read_write(const struct trial *t, const struct re
 }
 
 static struct text stale_write_text(const struct trial *t, const struct real_event *stale,
-                                    const struct real_event *newer)
+                                    const struct real_event *newer, bool is_claim)
 {
     struct real_write_line read[2];
     const struct real_line *line = read_write(t, stale, &read[0]);
-    const bool is_claim = read_write(t, newer, &read[1])->meaning == MEANS_CLAIM;
+    (void)read_write(t, newer, &read[1]);
     const uint64_t token[2] = {read[0].token, read[1].token};
     const char *key = read[0].key, *other_key = read[1].key;
     return PHRASE("{} wrote with token {}[ ({})], after {} had [?claimed|written with] [?the same token, so no store "
@@ -170,14 +170,21 @@ static struct text guess_words(const struct trial *t)
 
 /* What the verdict has taken on trust, and what it has not believed. */
 static struct text write_violation_text(const struct trial *t, const struct real_event *stale,
-                                        const struct real_event *newer)
+                                        const struct real_event *newer, bool is_claim)
 {
-    struct text out = stale_write_text(t, stale, newer);
+    struct text out = stale_write_text(t, stale, newer, is_claim);
     const char *rest;
-    for (const struct real_event *e = stale; e != NULL; e = e == stale ? newer : NULL)
-        if (real_meaning_of(t->plan, t->run, e, &rest) == MEANS_REFUSED)
-            SAY(&out, ". {} printed \"{}\", but the store shows a change", real_node_name(t->plan, e->node),
-                real_cut(real_text(t->run, e), LINE_BYTES));
+    for (const struct real_event *e = stale; e != NULL; e = e == stale && !is_claim ? newer : NULL) {
+        const enum real_meaning meaning = real_meaning_of(t->plan, t->run, e, &rest);
+        SAY(&out, "[?. {} printed \"{}\", but the store shows a change]", meaning == MEANS_REFUSED,
+            real_node_name(t->plan, e->node), real_cut(real_text(t->run, e), LINE_BYTES));
+        SAY(&out, "[?. {} printed no line for its write, so the token is that of \"{}\"]", meaning == MEANS_CLAIM,
+            real_node_name(t->plan, e->node), real_cut(real_text(t->run, e), LINE_BYTES));
+        if (meaning == MEANS_REFUSED && e == stale && t->verdict.stale.last != NULL)
+            SAY(&out,
+                ": {}. If an old owner may make that change, add `ignore change \"TEXT\"` with a part of its text",
+                real_step_words(t, t->verdict.stale.last, LINE_BYTES));
+    }
     if (t->verdict.guessed_claim != NULL)
         SAY(&out, ". This assumes {}", guess_words(t));
     return out;
@@ -190,7 +197,7 @@ void real_add_claim_notes(struct text *out, const struct trial *t)
         SAY(out, "Note: the answer assumes {:shown}.\n", guess_words(t));
     if (v->zombie != NULL && !trial_harms(t))
         SAY(out, "Note: {:shown}. If that is harm, add `require rule no-zombie-write`.\n",
-            write_violation_text(t, v->zombie, v->rival));
+            write_violation_text(t, v->zombie, v->rival, true));
 }
 
 struct text real_unprinted_words(const struct trial *t, const char *text)
@@ -225,7 +232,7 @@ struct text real_violation_text(const struct trial *t, uint32_t promise)
     const struct real_event *earlier = &t->run->events[v->other == 0 ? 0 : v->other - 1];
     const struct real_event *e = v->record == 0 ? earlier : &t->run->events[v->record - 1];
     if (p->harm == HARM_STALE_WRITE || p->harm == HARM_ZOMBIE_WRITE)
-        return write_violation_text(t, e, earlier);
+        return write_violation_text(t, e, earlier, p->harm == HARM_ZOMBIE_WRITE);
     const bool names_line = p->is_stated && rules->line[p->source].meaning != MEANS_JOB;
     (void)real_line_of(t->plan, t->run, e, &key);
     return PHRASE(violation_form(p, v, e, ended_without_release(t, earlier, e)),

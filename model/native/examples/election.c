@@ -2,7 +2,7 @@
  *
  * election.c - the election of Raft, with one mistake: a node answers before its vote is synced to its disk.
  *
- *     cc election.c $(pkg-config --cflags --libs fencepost) -o my-sim
+ *     cc -g election.c $(pkg-config --cflags --libs fencepost) -o my-sim
  *     ./my-sim fuzz election.fence -o found.fence
  *     ./my-sim explain found.fence
  */

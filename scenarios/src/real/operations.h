@@ -21,7 +21,8 @@ enum change {
     CHANGE_NONE,
     CHANGE_NO_BYTES, /* it made or removed a file, published a message, or took SQLite's write lock in vain */
     CHANGE_UNKNOWN,
-    CHANGE_TRIED, /* unknown too, but it is meant to write, as a script is that calls SET under a condition */
+    CHANGE_TRIED,     /* unknown too, but it is meant to write, as a script is that calls SET under a condition */
+    CHANGE_UNGUARDED, /* the same, but the script calls that before its first `if`, so it may write and then refuse */
     CHANGE_MADE
 };
 

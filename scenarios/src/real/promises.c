@@ -51,14 +51,19 @@ static void read_key_fields(struct cursor *c, struct real_line *line)
     } while (c->at->kind == T_STRING);
 }
 
+static const char *read_part_of_statement(struct cursor *c, const char *what)
+{
+    const struct token *text = cursor_token(c, T_STRING, what);
+    if (text->text[0] == '\0')
+        cursor_fail(c, text, "this text is empty, so every statement would match");
+    return text->text;
+}
+
 static void read_statement(struct cursor *c, struct real_line *line)
 {
     if (line->statement != NULL)
         cursor_fail(c, c->at - 1, "this line names its statement already");
-    const struct token *text = cursor_token(c, T_STRING, "`last change`, or a part of the statement in quotes");
-    line->statement = text->text;
-    if (text->text[0] == '\0')
-        cursor_fail(c, text, "this text is empty, so every statement would match");
+    line->statement = read_part_of_statement(c, "`last change`, or a part of the statement in quotes");
 }
 
 static void read_write_options(struct cursor *c, struct real_line *line)
@@ -126,8 +131,14 @@ void real_read_meaning(struct cursor *c)
 
 void real_read_ignore(struct cursor *c)
 {
-    cursor_need(c, "rule");
-    c->plan->rules->ignored |= 1U << cursor_choice(c, "rule of real programs", rule_names);
+    struct real_rules *rules = c->plan->rules;
+    if (cursor_choice(c, "word", (const char *const[]){"rule", "change", NULL}) == 0) {
+        rules->ignored |= 1U << cursor_choice(c, "rule of real programs", rule_names);
+        return;
+    }
+    const char *text = read_part_of_statement(c, "a part of the statement in quotes");
+    if (!c->failed && cursor_has_room(c, rules->n_ignored_changes, REAL_LIST_MAX, "`ignore change` lines"))
+        rules->ignored_change[rules->n_ignored_changes++] = text;
 }
 
 void real_read_require(struct cursor *c)

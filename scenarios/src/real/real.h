@@ -116,7 +116,9 @@ struct real_rules {
     uint32_t n_lines, n_mays, n_checks;
     struct real_promise promise[REAL_PROMISES_MAX];
     uint32_t n_promises;
-    uint32_t ignored;   /* by `ignore rule`: bits of enum real_harm */
+    uint32_t ignored;                          /* by `ignore rule`: bits of enum real_harm */
+    const char *ignored_change[REAL_LIST_MAX]; /* the texts of `ignore change` */
+    uint32_t n_ignored_changes;
     uint32_t producers; /* if not 0, a run with faults ends once these nodes have ended and every job is done */
     uint32_t zombie_line, zombie_column; /* of `require rule no-zombie-write`, or 0 */
     ns extra_time;                       /* past `until`, for a run whose `at end:` line was false without it */

@@ -40,6 +40,7 @@ const struct real_syntax real_syntax[] = {
     {"require rule no-zombie-write", "harm is also a write after a claim of the same key with a larger token"},
     {"line \"TEXT\" means progress", "harm is that it is never printed again, though the faults are over"},
     {"ignore rule NAME", "accepts that this rule breaks"},
+    {"ignore change \"STATEMENT\"", "an old owner may make this change, such as a row of an audit log"},
     {"at TIME: FAULT, or before | after NAME sends | prints | does \"TEXT\" [#N]: FAULT",
      "stages a pause, crash, reboot, cut, partition, heal, drop, delay, `wall NAME jumps D`, `deploy NAME [within D]` "
      "or "

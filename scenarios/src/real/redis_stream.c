@@ -121,10 +121,23 @@ static bool item_is(const struct item *item, const char *words)
 
 /* --- scripts ------------------------------------------------------------------------------------------------- */
 
+static bool is_in_name(unsigned char c) { return is_letter(c) || is_digit(c) || c == '_'; }
+
+/* The first place from `at` on where the script has this whole word. NULL: there is none. */
+static const unsigned char *find_word(const struct item *script, const unsigned char *at, const char *word)
+{
+    const size_t n = strlen(word);
+    for (const unsigned char *end = script->text + script->length; (size_t)(end - at) >= n; at++)
+        if (memcmp(at, word, n) == 0 && (at == script->text || !is_in_name(at[-1])) &&
+            (at + n == end || !is_in_name(at[n])))
+            return at;
+    return NULL;
+}
+
 /* Looks at each redis.call() and redis.pcall(). A script has only read if each names a reading command in quotes. */
 static enum change change_of_script(const struct item *script)
 {
-    const unsigned char *end = script->text + script->length;
+    const unsigned char *end = script->text + script->length, *first_test = find_word(script, script->text, "if");
     enum change change = CHANGE_NONE;
     bool has_calls = false, is_unclear = false;
     for (const unsigned char *at = script->text; end - at >= 4; at++) {
@@ -142,7 +155,7 @@ static enum change change_of_script(const struct item *script)
         if (item_is(&name, messages))
             change = CHANGE_NO_BYTES;
         else if (!item_is(&name, redis_reads))
-            return CHANGE_TRIED;
+            return first_test != NULL && at < first_test ? CHANGE_UNGUARDED : CHANGE_TRIED;
         has_calls = true;
     }
     return has_calls && !is_unclear ? change : CHANGE_UNKNOWN;
@@ -172,13 +185,43 @@ static enum change change_of_known_script(const struct traffic_reader *x, const 
     return i < x->script_changes.n ? x->script_changes.row[i] : CHANGE_UNKNOWN;
 }
 
+/* FUNCTION LOAD. Each function is a script under its name, up to the next one. A library with a further function, which
+ * any of them could call, stays unknown. A name that is loaded again counts with the worst of its texts. */
+static void remember_functions(struct traffic_reader *x, const struct item *library)
+{
+    static const char registers[] = "register_function";
+    const unsigned char *end = library->text + library->length;
+    int further_functions = 0;
+    for (const unsigned char *at = library->text; (at = find_word(library, at, "function")) != NULL; at++)
+        further_functions++;
+    for (const unsigned char *at = library->text; (at = find_word(library, at, registers)) != NULL; at++)
+        further_functions--;
+    for (const unsigned char *at = find_word(library, library->text, registers), *next; at != NULL; at = next) {
+        next = find_word(library, at + 1, registers);
+        const unsigned char *ends = next != NULL ? next : end, *quote = at + strlen(registers), *closes = NULL;
+        while (quote < ends && (*quote <= ' ' || *quote == '('))
+            quote++;
+        if (quote < ends && (*quote == '"' || *quote == '\''))
+            closes = memchr(quote + 1, *quote, (size_t)(ends - quote) - 1);
+        if (closes == NULL)
+            continue;
+        const struct item body = {.text = closes, .length = (size_t)(ends - closes)};
+        const bool is_whole = further_functions == 0 && find_word(&body, closes, "function") != NULL;
+        const enum change change = is_whole ? change_of_script(&body) : CHANGE_UNKNOWN;
+        const char *name = (const char *)quote + 1;
+        const uint32_t known = interner_find(&x->scripts, name, (size_t)(closes - quote) - 1);
+        if (known >= x->script_changes.n || x->script_changes.row[known] < change)
+            remember_hash(x, name, (size_t)(closes - quote) - 1, change);
+    }
+}
+
 /* --- commands ------------------------------------------------------------------------------------------------ */
 
 enum { NAME, FIRST, SECOND, KEPT_WORDS };
 
 struct command {
     uint32_t operation;
-    struct item word[KEPT_WORDS];
+    struct item word[KEPT_WORDS], last_word;
     size_t n_words;
     bool returns_old_value; /* as with SET ... GET, so nil says nothing about its success */
     bool has_writing_option;
@@ -192,6 +235,7 @@ static void add_word(struct command *c, struct item word)
         c->word[c->n_words] = word;
     else
         c->returns_old_value |= item_is(&c->word[NAME], "SET") && item_is(&word, "GET");
+    c->last_word = word;
     c->n_words++;
 }
 
@@ -236,7 +280,7 @@ static enum change change_of_command(const struct traffic_reader *x, const struc
         return CHANGE_NO_BYTES;
     if (item_is(name, "EVAL") && c->n_words > FIRST)
         return change_of_script(&c->word[FIRST]);
-    if (item_is(name, "EVALSHA") && c->n_words > FIRST)
+    if (item_is(name, "EVALSHA|FCALL") && c->n_words > FIRST)
         return change_of_known_script(x, &c->word[FIRST]);
     /* The command of a module has a dot in its name, as JSON.GET has. */
     if (item_is(name, scripts) || item_is(name, unclear_commands) || item_is(name, optional_writes) ||
@@ -345,6 +389,8 @@ static void settle(struct redis_reader *r, const struct command *c, const struct
     o->is_confirmed = o->change > CHANGE_NO_BYTES && !is_error(answer) && (!answer->is_nil || c->returns_old_value);
     if (real_begins_with(o->text, "SCRIPT LOAD") && c->n_words > SECOND)
         remember_script(x, &c->word[SECOND]);
+    else if (real_begins_with(o->text, "FUNCTION LOAD") && !is_error(answer))
+        remember_functions(x, &c->last_word);
     else if (item_is(&c->word[NAME], "EVAL|EVAL_RO") && c->n_words > FIRST)
         remember_script(x, &c->word[FIRST]);
     else if (item_is(&c->word[NAME], "EVALSHA") && c->n_words > FIRST && o->change == CHANGE_UNKNOWN &&

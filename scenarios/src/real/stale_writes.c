@@ -14,6 +14,8 @@
  *     and so is a write without a candidate.
  *  3. Two nodes that write with the same token break the rule in any order, because no store can tell them apart.
  *
+ * A write without a line takes part too, with the token of its node's claim (unprinted_writes.c).
+ *
  * `no-zombie-write` is the same as points 1 and 2, but it compares a write with the declared claims of larger tokens.
  */
 #include "scenarios/src/real/write_match.h"
@@ -91,17 +93,47 @@ static bool uses_sqlite(const struct real_run *run)
     return false;
 }
 
+/* The beginning of its text, up to the first value. A script's own text has no values, and neither has its name. */
+static int length_without_values(const struct real_operation *o)
+{
+    size_t n = strcspn(o->text, "(\"'$=0123456789\\");
+    const char *second_word = o->text + strcspn(o->text, " ");
+    if (real_begins_with(o->text, "EVAL"))
+        n = strcspn(o->text, "\"\\");
+    else if (real_begins_with(o->text, "EVALSHA|FCALL") && *second_word != '\0')
+        n = (size_t)(second_word + 1 - o->text) + strcspn(second_word + 1, " \"\\");
+    n = n < 40 ? n : 40;
+    while (n > 0 && o->text[n - 1] == ' ')
+        n--;
+    return (int)n;
+}
+
+/* For a change that no `write` line stands for. */
+static void ask_about_change(const struct write *w, char *out, size_t size)
+{
+    const struct real_operation *o = w->candidates.last;
+    const char *what = "it had also made the change";
+    if (w->is_unprinted)
+        what = "no line reports its later change";
+    else if (o->change == CHANGE_UNGUARDED)
+        what = "its script writes before its first `if`:";
+    const bool lacks_name = !w->is_unprinted && w->line->statement == NULL && o->change != CHANGE_UNGUARDED;
+    (void)snprintf(out, size,
+                   "%s %s, which may be out of order. %sIf an old owner may make that change, add `ignore change "
+                   "\"%.*s\"`",
+                   what, excerpt(o->text, 100).text,
+                   lacks_name ? "If the store refused another request, name that one with `by \"TEXT\"`. " : "",
+                   length_without_values(o), o->text);
+}
+
 /* What follows `NODE printed "LINE", but`. */
 static void say_why_unjudged(const struct write_judge *x, const struct write *w, char *out, size_t size)
 {
     const struct candidates_of_write *c = &w->candidates;
     const char *since = w->claim != NULL ? "it printed its claim" : "its start or its previous such line";
     char advice[240];
-    if (w->line->meaning == MEANS_REFUSED && c->may_be_lost) {
-        (void)snprintf(out, size,
-                       "it had also made the change %s, which may be out of order. If the store refused "
-                       "another request, name that one with `by \"TEXT\"`",
-                       excerpt(c->last->text, 100).text);
+    if ((w->is_unprinted || w->line->meaning == MEANS_REFUSED) && c->may_be_lost) {
+        ask_about_change(w, out, size);
     } else if (c->last == NULL && w->line->statement != NULL) {
         (void)snprintf(out, size, "the text after `by` is in none of its changes since %s. %s", since,
                        uses_sqlite(x->j->run) ? "SQLite shows no statements, so there only a file's name can match"
@@ -126,10 +158,11 @@ static void say_why_unjudged(const struct write_judge *x, const struct write *w,
 static void leave_unjudged(const struct write_judge *x, const struct write *w)
 {
     char why[740];
+    const char *rest;
     say_why_unjudged(x, w, why, sizeof why);
     real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32, NOT_JUDGED "%s printed %s (line %u), but %s",
                   promise_of(x)->rule, node_of(x, w->printed), excerpt(real_text(x->j->run, w->printed), 160).text,
-                  (unsigned)w->line->line, why);
+                  (unsigned)real_line_of(x->j->plan, x->j->run, w->printed, &rest)->line, why);
 }
 
 /* Whether a value of its answer is this number. PostgreSQL's answer ends with a tag, which only counts rows. */
@@ -181,7 +214,8 @@ static void violate(const struct write_judge *x, const struct write *stale, cons
     const struct real_run *run = x->j->run;
     struct real_verdict *verdict = x->j->verdict;
     const uint32_t printed = real_number(run, stale->printed);
-    real_violate(x->j, x->promise, stale->printed->at, printed, real_number(run, newer->printed));
+    const ns at = stale->is_unprinted ? stale->candidates.last->event->at : stale->printed->at;
+    real_violate(x->j, x->promise, at, printed, real_number(run, newer->printed));
     if (newer->line->meaning == MEANS_CLAIM && verdict->stale.first != NULL && !verdict->is_newer_a_claim)
         return;
     for (uint32_t i = 0; i < verdict->n_violations; i++)
@@ -331,9 +365,6 @@ static void compare_with_claims(const struct write_judge *x, bool is_required)
 /* A claim that was not seen has taken effect at some time before its line. */
 static void judge_claims(struct write_judge *x, bool is_required)
 {
-    writes_match(&x->claims, x->j->plan, x->j->run, MATCH_CLAIMS);
-    if (x->claims.arena.failed)
-        return;
     for (struct write *claim = x->claims.list.row; claim < LIST_END(&x->claims.list); claim++)
         if (claim->candidates.last == NULL)
             claim->candidates.to = real_number(x->j->run, claim->printed);
@@ -434,25 +465,6 @@ static void find_doubtful_keys(const struct write_judge *x)
 
 /* --- writes without a line ----------------------------------------------------------------------------------- */
 
-static bool is_last_of_thread(const struct real_run *run, const struct real_operation *o)
-{
-    for (const struct real_operation *later = o + 1; later < run->operations + run->n_operations; later++)
-        if (later->event->thread == o->event->thread)
-            return false;
-    return true;
-}
-
-/* SQLite shows no statements, so there only the last thing that a thread did is taken for a write. */
-static bool looks_like(const struct real_run *run, const struct real_operation *o, const struct real_operation *write)
-{
-    char labels[2][REAL_LABEL_BYTES];
-    if (o->shape != write->shape || o->change < CHANGE_UNKNOWN || o->commit != COMMIT_DONE)
-        return false;
-    request_label(o->text, labels[0]);
-    request_label(write->text, labels[1]);
-    return o->event->kind == REAL_SENDS ? strcmp(labels[0], labels[1]) == 0 : is_last_of_thread(run, o);
-}
-
 /* Whether the operation would be in order with all printed writes, if it had the token that its node printed last. */
 static bool fits_last_token(const struct write_judge *x, const struct real_operation *o)
 {
@@ -498,6 +510,27 @@ static void doubt_delayed(const struct write_judge *x, const struct real_operati
                       rule, node, other, excerpt(o->text, 100).text, node);
 }
 
+/* In a file without declared claims: whether the node's last line that seems to be a claim came before that of a write
+ * that was over before the operation. The node is then probably an old owner. */
+static bool follows_newer_owner(const struct write_judge *x, const struct real_operation *o, const struct write *w)
+{
+    const struct real_run *run = x->j->run;
+    if (x->claims.list.n > 0 || w->claim == NULL || w->candidates.to >= o->from)
+        return false;
+    for (const struct real_event *e = o->event; e-- > run->events;)
+        if (e->node == o->event->node && real_is_statement(x->j->plan, run, e) && real_may_be_claim(real_text(run, e)))
+            return e < w->claim;
+    return false;
+}
+
+static void doubt_old_owner(const struct write_judge *x, const struct real_operation *o, const struct write *newer)
+{
+    real_complain(&x->j->verdict->problem, TROUBLE_UNDECIDED, NONE32,
+                  NOT_JUDGED "%s made the change %s after a write of %s, but no line tells its token. Declare the line "
+                             "with which a node gets its token, as in `line \"TEXT\" means claim`",
+                  promise_of(x)->rule, node_of(x, o->event), excerpt(o->text, 100).text, node_of(x, newer->printed));
+}
+
 /* A node that crashes or times out prints no line for its write, so that token is unknown. Every search has such runs,
  * so they only get a note, and only if the token could matter and a script has not said no. But a write that
  * another node's write has overtaken in the network is likely to be stale. The writes are sorted by_line().
@@ -506,18 +539,21 @@ static void find_unreported(const struct write_judge *x, const struct real_opera
 {
     const struct real_run *run = x->j->run;
     for (const struct real_operation *o = run->operations; o < run->operations + run->n_operations; o++) {
-        if (x->writes.is_reported[o - run->operations] || !looks_like(run, o, usual) ||
-            (!is_certain && o->change != CHANGE_MADE))
+        if (x->writes.is_reported[o - run->operations] || !operation_looks_like(run, o, usual) ||
+            operation_is_ignored(x->j->plan, run, o) || (!is_certain && o->change != CHANGE_MADE))
             continue;
         const bool is_refused = real_begins_with(o->answer, "0|nil") && strcmp(o->answer, usual->answer) != 0;
         if (!(o->event->protocol == PROTOCOL_REDIS && is_refused) &&
             (!fits_last_token(x, o) || (promise_of(x)->harm == HARM_ZOMBIE_WRITE && may_be_zombie(x, o))))
             x->j->verdict->unreported_change = o->event;
-        FOR_WRITES (w, x)
-            if (is_certain && !w->line->is_per_key && w->candidates.last != NULL &&
-                w->printed->node != o->event->node && w->candidates.first->event->at > o->event->at &&
-                w->candidates.to < o->from)
+        FOR_WRITES (w, x) {
+            if (!is_certain || w->line->is_per_key || w->candidates.last == NULL || w->printed->node == o->event->node)
+                continue;
+            if (w->candidates.first->event->at > o->event->at && w->candidates.to < o->from)
                 doubt_delayed(x, o, w);
+            else if (o->change == CHANGE_MADE && follows_newer_owner(x, o, w))
+                doubt_old_owner(x, o, w);
+        }
     }
 }
 
@@ -528,7 +564,7 @@ static void find_unreported_writes(const struct write_judge *x)
     const struct real_run *run = x->j->run;
     uint64_t shapes[SHAPES_MAX];
     FOR_WRITES (w, x)
-        if (known_operation(w) != NULL && w->line->meaning == MEANS_WRITE) {
+        if (known_operation(w) != NULL && w->line->meaning == MEANS_WRITE && !w->is_unprinted) {
             find_unreported(x, known_operation(w), true);
             return;
         }
@@ -552,7 +588,8 @@ static void find_unreported_claims(const struct write_judge *x)
         usual++;
     for (uint32_t i = 0; i < run->n_operations && usual < LIST_END(&x->claims.list); i++) {
         const struct real_operation *o = &run->operations[i];
-        if (x->claims.is_reported[i] || o->change != CHANGE_MADE || !looks_like(run, o, known_operation(usual)))
+        if (x->claims.is_reported[i] || o->change != CHANGE_MADE ||
+            !operation_looks_like(run, o, known_operation(usual)))
             continue;
         FOR_WRITES (w, x)
             if (w->printed->node != o->event->node && w->claim != NULL && real_number(run, w->claim) < o->to &&
@@ -624,7 +661,7 @@ static void judge_writes(struct write_judge *x)
         judge_claims(x, true);
     else
         judge_stale_writes(x);
-    if (x->j->verdict->broken >> x->promise & 1 || x->claims.arena.failed)
+    if (x->j->verdict->broken >> x->promise & 1)
         return;
     sort_list(&x->writes, by_first_field);
     find_doubtful_keys(x);
@@ -645,7 +682,12 @@ void real_judge_writes(struct judging *j, uint32_t promise)
         return;
     }
     writes_match(&x.writes, j->plan, j->run, MATCH_WRITES);
-    if (!x.writes.arena.failed && x.writes.list.n > 0)
+    if (real_lines_meaning(j->plan->rules, MEANS_CLAIM) != 0) {
+        writes_match(&x.claims, j->plan, j->run, MATCH_CLAIMS);
+        if (!x.writes.arena.failed && !x.claims.arena.failed)
+            writes_add_unprinted(&x.writes, &x.claims, j->plan, j->run);
+    }
+    if (!x.writes.arena.failed && !x.claims.arena.failed && x.writes.list.n > 0)
         judge_writes(&x);
     if (x.writes.arena.failed || x.claims.arena.failed)
         real_complain(&j->verdict->problem, TROUBLE_MACHINE, NONE32, "out of memory");

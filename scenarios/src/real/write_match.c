@@ -42,6 +42,7 @@ struct matcher {
     enum matching matching;
     bool has_declared_claims;
     LIST(struct write) refusals;
+    LIST(struct write) later_changes; /* each is a copy of its refusal, with that change as the only candidate */
     bool *is_taken;       /* by operation: it is known to be the write of a line, or a refusal has settled it */
     uint32_t *refusal_of; /* by transaction: the latest line of a refusal that may stand for a part of it */
     LIST(struct tally) tallies;
@@ -154,10 +155,38 @@ static const struct real_event *find_claim(const struct matcher *x, const struct
 }
 
 /* A text with a semicolon may span several requests of a pipeline. */
-static bool has_text(const struct matcher *x, const struct real_operation *o, const char *text)
+bool operation_has_text(const struct real_run *run, const struct real_operation *o, const char *text)
 {
     return request_contains(o->text, text) ||
-           (strchr(text, ';') != NULL && request_contains(real_statement(x->run, o->event), text));
+           (strchr(text, ';') != NULL && request_contains(real_statement(run, o->event), text));
+}
+
+bool operation_is_ignored(const struct real_plan *plan, const struct real_run *run, const struct real_operation *o)
+{
+    for (uint32_t i = 0; i < plan->rules->n_ignored_changes; i++)
+        if (operation_has_text(run, o, plan->rules->ignored_change[i]))
+            return true;
+    return false;
+}
+
+static bool is_last_of_thread(const struct real_run *run, const struct real_operation *o)
+{
+    for (const struct real_operation *later = o + 1; later < run->operations + run->n_operations; later++)
+        if (later->event->thread == o->event->thread)
+            return false;
+    return true;
+}
+
+/* SQLite shows no statements, so there only the last thing that a thread did is taken for a write. */
+bool operation_looks_like(const struct real_run *run, const struct real_operation *o,
+                          const struct real_operation *write)
+{
+    char labels[2][REAL_LABEL_BYTES];
+    if (o->shape != write->shape || o->change < CHANGE_UNKNOWN || o->commit != COMMIT_DONE)
+        return false;
+    request_label(o->text, labels[0]);
+    request_label(write->text, labels[1]);
+    return o->event->kind == REAL_SENDS ? strcmp(labels[0], labels[1]) == 0 : is_last_of_thread(run, o);
 }
 
 /* Points 1 and 4, and whether it lies in the window at all. */
@@ -166,7 +195,7 @@ static bool could_be(const struct matcher *x, const struct window *window, const
     const struct write *w = window->write;
     return o->event->node == w->printed->node && issued_until(x, o) > window->begins && o->change != CHANGE_NONE &&
            (o->commit != COMMIT_NEVER || o->ends >= window->printed) &&
-           (w->line->statement == NULL || has_text(x, o, w->line->statement));
+           (w->line->statement == NULL || operation_has_text(x->run, o, w->line->statement));
 }
 
 /* Whether the event's process, or else its thread, prints `write` lines of its own. */
@@ -382,12 +411,19 @@ static bool could_be_refused(const struct matcher *x, const struct window *windo
     return o->event->node == w->printed->node && issued_until(x, o) > window->begins &&
            !x->is_taken[o - x->run->operations] &&
            (o->change != CHANGE_NONE || !request_is_handshake(x->run, o->event)) &&
-           (w->line->statement == NULL || window->lacks_statement || has_text(x, o, w->line->statement));
+           (w->line->statement == NULL || window->lacks_statement || operation_has_text(x->run, o, w->line->statement));
 }
 
 static bool is_known_change(const struct real_operation *o)
 {
     return o->change == CHANGE_MADE || (o->change == CHANGE_NO_BYTES && !o->event->is_of_sqlite);
+}
+
+/* Whether the operation has changed data, or may have done so whatever it answered, and the file does not accept that
+ * from an old owner. */
+static bool contradicts_refusal(const struct matcher *x, const struct real_operation *o)
+{
+    return (is_known_change(o) || o->change == CHANGE_UNGUARDED) && !operation_is_ignored(x->plan, x->run, o);
 }
 
 /* Whether the node had the answer when it printed the line. A statement is answered before its transaction ends. */
@@ -409,7 +445,7 @@ static void settle(struct matcher *x, const struct window *window, const struct 
     if (o->change == CHANGE_NONE || window->lacks_statement || find_tally(x, w, o->shape) != NULL)
         return;
     add_to_tally(x, w, (struct tally){o->shape, 1, as_candidate(window, o, false)});
-    if (!is_known_change(o) && is_answered(x, window, o))
+    if (!contradicts_refusal(x, o) && is_answered(x, window, o))
         x->is_taken[o - x->run->operations] = x->out->is_reported[o - x->run->operations] = true;
 }
 
@@ -436,6 +472,28 @@ static uint32_t mark_refused(struct matcher *x, struct window *window, uint32_t 
     return transactions;
 }
 
+/* A worker that goes on after the refused request, as with a payment in a transaction of its own, does so as an old
+ * owner. That may be harm or only a record of the refusal, so it can leave the run undecided. */
+static void add_later_changes(struct matcher *x, const struct window *window, uint32_t first)
+{
+    const struct write *w = window->write;
+    bool is_after_refusal = false;
+    for (uint32_t i = first; i < x->n; i++) {
+        const struct real_operation *o = &x->run->operations[i];
+        const bool is_refused = x->refusal_of[o->transaction] == window->printed;
+        is_after_refusal |= is_refused;
+        if (!is_after_refusal || is_refused || o->event->node != w->printed->node || o->commit == COMMIT_NEVER ||
+            x->out->is_reported[i] || o->change != CHANGE_MADE || !contradicts_refusal(x, o))
+            continue;
+        if (window->own != NULL && o->event->thread != w->printed->thread && !may_be_delegated(x, window, o))
+            continue;
+        struct write later = *w;
+        later.candidates = (struct candidates_of_write){o, o, o->from, o->to, .may_be_lost = true};
+        *LIST_ADD(&x->out->arena, &x->later_changes) = later;
+        x->out->is_reported[i] = true;
+    }
+}
+
 /* The store wins over the log. So the candidates of a refusal are the known changes in each transaction that it may
  * stand for. If there are several, or if the change may be another line's, it may also have changed nothing. */
 static void match_refusal(struct matcher *x, struct write *w, const struct real_event *start)
@@ -455,13 +513,15 @@ static void match_refusal(struct matcher *x, struct write *w, const struct real_
         (void)mark_refused(x, &window, first);
     for (uint32_t i = first; i < x->run->n_operations; i++) {
         const struct real_operation *o = &x->run->operations[i];
-        if (x->refusal_of[o->transaction] != window.printed || !is_known_change(o) || o->commit == COMMIT_NEVER ||
-            x->is_taken[i] || issued_until(x, o) <= window.begins)
+        if (x->refusal_of[o->transaction] != window.printed || !contradicts_refusal(x, o) ||
+            o->commit == COMMIT_NEVER || x->is_taken[i] || issued_until(x, o) <= window.begins)
             continue;
-        const bool may_be_lost = transactions != 1 || o->commit != COMMIT_DONE || x->out->is_reported[i];
+        const bool may_be_lost = transactions != 1 || o->commit != COMMIT_DONE || x->out->is_reported[i] ||
+                                 !is_known_change(o);
         merge(&w->candidates, &(struct candidates_of_write){o, o, o->from, o->to, false, may_be_lost});
         x->out->is_reported[i] = true;
     }
+    add_later_changes(x, &window, first);
 }
 
 /* --- all lines ----------------------------------------------------------------------------------------------- */
@@ -534,4 +594,6 @@ void writes_match(struct writes *out, const struct real_plan *plan, const struct
     for (const struct write *w = x.refusals.row; w < LIST_END(&x.refusals); w++)
         if (w->candidates.last != NULL)
             *LIST_ADD(&out->arena, &out->list) = *w;
+    for (const struct write *w = x.later_changes.row; w < LIST_END(&x.later_changes); w++)
+        *LIST_ADD(&out->arena, &out->list) = *w;
 }

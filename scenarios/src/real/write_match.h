@@ -22,6 +22,7 @@ struct write {
     const char *key; /* empty without `per key` */
     uint64_t token;
     struct candidates_of_write candidates;
+    bool is_unprinted;               /* no line reports it, so `printed` is that of its claim */
     uint32_t first_tally, n_tallies; /* only for write_match.c */
 };
 
@@ -41,5 +42,15 @@ enum matching { MATCH_WRITES, MATCH_WRITES_WITHOUT_GUESSES, MATCH_CLAIMS };
 
 /* Check out->arena.failed afterwards. */
 void writes_match(struct writes *out, const struct real_plan *plan, const struct real_run *run, enum matching matching);
+/* See unprinted_writes.c. Both lists are as writes_match() has left them. */
+void writes_add_unprinted(struct writes *writes, const struct writes *claims, const struct real_plan *plan,
+                          const struct real_run *run);
+
+bool operation_has_text(const struct real_run *run, const struct real_operation *o, const char *text);
+/* Whether an `ignore change` line says that an old owner may make it. */
+bool operation_is_ignored(const struct real_plan *plan, const struct real_run *run, const struct real_operation *o);
+/* Whether it may have changed data, and one place in a program may have made both it and that write. */
+bool operation_looks_like(const struct real_run *run, const struct real_operation *o,
+                          const struct real_operation *write);
 
 #endif

@@ -59,7 +59,7 @@ says 'b writes lock   <- the newer claim'
 zombies 'a late print of the claim hides nothing' 1 "$late" "$a" "$b" 'before b prints "mine": pause b for 9s'
 zombies 'a claim without a print gets a note' 0 'b writes lock' "$a" "$b" 'before b prints "mine": crash b' \
     'node c runs "sleep 20; echo >>lock; echo mine 3; echo >>data; echo wrote 3"'
-zombies 'a write without a print gets a note' 0 'a writes data' "$a" "$b" 'before a prints "wrote": crash a'
+zombies 'a write without a print is no pass' 4 'no line reports its later change "data"' "$a" "$b" 'before a prints "wrote": crash a'
 early='node a runs "echo >>lock; echo mine 1; sleep 1; echo >>data; echo wrote 1"'
 zombies 'a late print of the write is no harm' 0 'no harm' "$early" "$b" 'before a prints "wrote": pause a for 9s'
 zombies 'a claim with two possible times' 4 'which was the claim' "$early" \
@@ -90,7 +90,9 @@ refusal 'a refused write that has changed a file' 1 "$stale. a printed \"fenced 
     'sleep 5; echo >>data; echo fenced 1' ''
 refusal 'a change that may be the refused write' 4 'name that one with `by "TEXT"`' \
     'echo >>data; sleep 5; echo >>log; echo fenced 1' ''
-refusal 'a change that is not' 0 'no harm' 'echo >>data; sleep 5; echo >>log; echo fenced 1' 'by "data"'
+refusal 'a later change is a question' 4 'add `ignore change "log"`' 'echo >>data; sleep 5; echo >>log; echo fenced 1' 'by "data"'
+echo 'ignore change "log"' >>p.fence
+check 'which that line answers' 0 run --real p.fence
 refusal 'a misspelt `by` hides no change' 4 'may be out of order' 'sleep 5; echo >>data; echo fenced 1' 'by "dta"'
 
 # --- mistakes in the file --------------------------------------------------------------------------------------------
@@ -150,7 +152,7 @@ if has_packages_for job_queue; then
     claim="line \"claimed\" means claim $fields" refused="$refused $fields"
     adds old_owner 'the old owner completes a job' 1 'w1 wrote with token 1 (job=1), after w2 had claimed token 2' \
         "$claim" "$refused" "$zombie"
-    adds commit_after_fence 'a transaction without a line gets a note' 0 'UPDATE invoices SET token = 1'
+    adds commit_after_fence 'without claims, a transaction without a line gets a note' 0 'UPDATE invoices SET token = 1'
     adds commit_after_fence 'a refused statement whose transaction commits a change' 1 'but the store shows a change' \
         "$claim" "$refused by \"SET done\""
     sed -i 's/return sql(\(.*\)\.rowcount$/& or db.rollback()/' unlogged_write.py

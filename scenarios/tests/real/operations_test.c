@@ -90,7 +90,7 @@ static struct real_run *run_of(const struct recording *r, uint64_t seed)
 
 static bool gives_its_operations(const struct recording *r, uint64_t seed)
 {
-    static const char *const changes[] = {"none", "no-bytes", "unknown", "tried", "made"};
+    static const char *const changes[] = {"none", "no-bytes", "unknown", "tried", "unguarded", "made"};
     static const char *const commits[] = {"done", "unknown", "never"};
     static char text[BYTES_MAX];
     struct real_run *run = run_of(r, seed);
