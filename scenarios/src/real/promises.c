@@ -54,7 +54,7 @@ static void read_key_fields(struct cursor *c, struct real_line *line)
 static const char *read_part_of_statement(struct cursor *c, const char *what)
 {
     const struct token *text = cursor_token(c, T_STRING, what);
-    if (text->text[0] == '\0')
+    if (text->text[strspn(text->text, " ")] == '\0')
         cursor_fail(c, text, "this text is empty, so every statement would match");
     return text->text;
 }

@@ -314,6 +314,8 @@ static enum change change_by_answer(const struct command *c, enum change by_text
         return is_error(answer) && item_is(answer, "NOSCRIPT|NOAUTH|LOADING|BUSY") ? CHANGE_NONE : by_text;
     if (is_error(answer))
         return CHANGE_NONE;
+    if (item_is(&c->word[NAME], "GETSET"))
+        return CHANGE_MADE;
     if (by_text != CHANGE_TRIED || c->returns_old_value)
         return by_text;
     if (answer->is_nil || (is_zero && item_is(&c->word[NAME], counted_writes)))
@@ -323,7 +325,7 @@ static enum change change_by_answer(const struct command *c, enum change by_text
     /* A command that overwrites, or whose result is the new value, has written even so. */
     const bool has_condition = c->n_words > SECOND && item_is(&c->word[SECOND], "NX|XX|GT|LT");
     return item_is(&c->word[NAME], "HSET|ZADD|GEOADD|SETBIT|INCR|INCRBY|DECR|DECRBY|HINCRBY") && !has_condition
-               ? CHANGE_TRIED
+               ? CHANGE_MADE
                : CHANGE_UNKNOWN;
 }
 

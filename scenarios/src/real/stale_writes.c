@@ -108,22 +108,48 @@ static int length_without_values(const struct real_operation *o)
     return (int)n;
 }
 
-/* For a change that no `write` line stands for. */
-static void ask_about_change(const struct write *w, char *out, size_t size)
+/* Whether the operation has the `by` of a write, or the text of one apart from its values. */
+static bool resembles_write(const struct write_judge *x, const struct real_operation *o)
+{
+    const size_t n = (size_t)length_without_values(o);
+    FOR_WRITES (w, x) {
+        const struct real_operation *known = known_operation(w);
+        if (w->line->statement != NULL && operation_has_text(x->j->run, o, w->line->statement))
+            return true;
+        if (known != NULL && w->line->meaning == MEANS_WRITE && !w->is_unprinted && known->shape == o->shape &&
+            strncmp(known->text, o->text, n) == 0)
+            return true;
+    }
+    return false;
+}
+
+/* For a change that no `write` line stands for. To ignore what may be the write itself would hide a stale write, so
+ * that is offered only where nothing else could answer. */
+static void ask_about_change(const struct write_judge *x, const struct write *w, char *out, size_t size)
 {
     const struct real_operation *o = w->candidates.last;
-    const char *what = "it had also made the change";
+    const bool is_unguarded = o->change == CHANGE_UNGUARDED && !w->is_unprinted;
+    const char *what = "it had also made the change", *advice = "";
     if (w->is_unprinted)
-        what = "no line reports its later change";
-    else if (o->change == CHANGE_UNGUARDED)
+        what = o->change == CHANGE_MADE ? "no line reports its later change" : "no line reports its later request";
+    if (is_unguarded) {
         what = "its script writes before its first `if`:";
-    const bool lacks_name = !w->is_unprinted && w->line->statement == NULL && o->change != CHANGE_UNGUARDED;
-    (void)snprintf(out, size,
-                   "%s %s, which may be out of order. %sIf an old owner may make that change, add `ignore change "
-                   "\"%.*s\"`",
-                   what, excerpt(o->text, 100).text,
-                   lacks_name ? "If the store refused another request, name that one with `by \"TEXT\"`. " : "",
-                   length_without_values(o), o->text);
+        advice = ". If that write needs the token, move it below the check";
+    } else if (w->is_unprinted && o->change != CHANGE_MADE) {
+        advice = ". If the store refuses it, print that, and declare the line with `means refused`";
+    } else if (o->event->is_of_sqlite) {
+        advice = ". SQLite shows no statements, so the next line would accept any such change of this database";
+    } else if (w->line->statement == NULL && !(w->is_unprinted && w->line->meaning == MEANS_REFUSED)) {
+        advice = ". Say which request is the write: name that one with `by \"TEXT\"`";
+    } else if (resembles_write(x, o)) {
+        advice = ". Print each claim and each write right after it is made";
+    }
+    const int n = snprintf(out, size, "%s %s, which may be out of order%s", what, excerpt(o->text, 100).text, advice);
+    ASSERT(n > 0 && (size_t)n < size);
+    if (is_unguarded || o->event->is_of_sqlite || (o->change == CHANGE_MADE && !resembles_write(x, o)))
+        (void)snprintf(out + n, size - (size_t)n,
+                       ". If an old owner may make that change, add `ignore change \"%.*s\"`", length_without_values(o),
+                       o->text);
 }
 
 /* What follows `NODE printed "LINE", but`. */
@@ -133,7 +159,7 @@ static void say_why_unjudged(const struct write_judge *x, const struct write *w,
     const char *since = w->claim != NULL ? "it printed its claim" : "its start or its previous such line";
     char advice[240];
     if ((w->is_unprinted || w->line->meaning == MEANS_REFUSED) && c->may_be_lost) {
-        ask_about_change(w, out, size);
+        ask_about_change(x, w, out, size);
     } else if (c->last == NULL && w->line->statement != NULL) {
         (void)snprintf(out, size, "the text after `by` is in none of its changes since %s. %s", since,
                        uses_sqlite(x->j->run) ? "SQLite shows no statements, so there only a file's name can match"

@@ -11,7 +11,11 @@
  *
  *  1. It is certainly a write if it has the text after `by` of a `write` or `refused` line.
  *  2. It may be one if its transaction has that text, or, in a file without `by`, if it looks like a printed write.
+ *     So may a request with that text of which it is unknown whether it has changed data.
  *  3. Its token is certain unless the node has several keys open, or may have made a further claim.
+ *
+ * Between a printed refusal and its next claim, a node knows that it is an old owner. Any change that it makes in that
+ * time may be a write with the refused token.
  *
  * What is not certain gets `may_be_lost`. If it is out of order, the run is then undecided, and breaks no rule.
  */
@@ -133,7 +137,66 @@ static void add_with_tokens(struct unprinted *x, const struct real_line *line, c
     add_write(x, latest, line, o, is_certain);
 }
 
+/* --- after a refusal ----------------------------------------------------------------------------------------- */
+
+/* Keeps, for each node, its last line with a token if that is a refusal. */
+static void follow_refusals(const struct unprinted *x, const struct real_event *e, const struct real_event **refusal)
+{
+    struct real_write_line read;
+    const struct real_line *line = real_read_token(x->plan, x->run, e, &read);
+    if (line != NULL)
+        refusal[e->node] = line->meaning == MEANS_REFUSED ? e : NULL;
+    else if (e->kind == REAL_STARTS && e->process == 0)
+        refusal[e->node] = NULL;
+}
+
+static bool may_be_claim(const struct unprinted *x, const struct real_operation *o)
+{
+    const struct real_rules *rules = x->plan->rules;
+    for (const struct real_line *line = rules->line; line < rules->line + rules->n_lines; line++)
+        if (line->meaning == MEANS_CLAIM && line->statement != NULL && operation_has_text(x->run, o, line->statement))
+            return true;
+    for (const struct write *c = x->claims->list.row; c < LIST_END(&x->claims->list); c++)
+        if (known_operation(c) != NULL && known_operation(c)->shape == o->shape && o->event->kind == REAL_SENDS)
+            return true;
+    return x->claims->is_reported[o - x->run->operations];
+}
+
+/* Another thread of the same process may be a heartbeat, or work on another key. */
+static void add_after_refusal(struct unprinted *x, const struct real_event *refusal, const struct real_operation *o)
+{
+    struct real_write_line read;
+    if (refusal == NULL || (o->event->process == refusal->process && o->event->thread != refusal->thread) ||
+        may_be_claim(x, o))
+        return;
+    const struct real_line *line = real_read_token(x->plan, x->run, refusal, &read);
+    const struct write as_claim = {
+        .printed = refusal, .key = arena_text(&x->writes->arena, read.key, strlen(read.key)), .token = read.token};
+    if (!x->writes->arena.failed)
+        add_write(x, &as_claim, line, o, false);
+}
+
 /* --- all of them --------------------------------------------------------------------------------------------- */
+
+/* `named` is a line that names a part of its transaction, and `refusal` the one that its node has just printed. Either
+ * may be NULL. */
+static void add_operation(struct unprinted *x, const struct real_operation *o, const struct real_line *named,
+                          const struct real_event *refusal)
+{
+    const struct real_line *own = line_that_names(x, o);
+    const bool is_known = o->change == CHANGE_MADE;
+    if (own != NULL) {
+        add_with_tokens(x, own, o, is_known);
+        return;
+    }
+    if (!is_known)
+        return;
+    const struct real_line *line = named != NULL ? named : line_of_same_kind(x, o);
+    if (line != NULL)
+        add_with_tokens(x, line, o, false);
+    else
+        add_after_refusal(x, refusal, o);
+}
 
 void writes_add_unprinted(struct writes *writes, const struct writes *claims, const struct real_plan *plan,
                           const struct real_run *run)
@@ -152,12 +215,12 @@ void writes_add_unprinted(struct writes *writes, const struct writes *claims, co
         if (named[o->transaction] == NULL && !writes->is_reported[o - run->operations] &&
             !is_claim[o - run->operations])
             named[o->transaction] = line_that_names(&x, o);
+    const struct real_event *refusal[REAL_NODES_MAX + 1] = {0}, *e = run->events;
     for (const struct real_operation *o = run->operations; o < end && !writes->arena.failed; o++) {
-        if (o->change != CHANGE_MADE || o->commit == COMMIT_NEVER || writes->is_reported[o - run->operations] ||
-            is_claim[o - run->operations] || operation_is_ignored(plan, run, o))
-            continue;
-        const struct real_line *line = named[o->transaction] != NULL ? named[o->transaction] : line_of_same_kind(&x, o);
-        if (line != NULL)
-            add_with_tokens(&x, line, o, line_that_names(&x, o) != NULL);
+        for (; e < o->event; e++)
+            follow_refusals(&x, e, refusal);
+        if (o->change >= CHANGE_UNKNOWN && o->commit != COMMIT_NEVER && !writes->is_reported[o - run->operations] &&
+            !is_claim[o - run->operations] && !operation_is_ignored(plan, run, o))
+            add_operation(&x, o, named[o->transaction], refusal[o->event->node]);
     }
 }

@@ -22,7 +22,7 @@ struct write {
     const char *key; /* empty without `per key` */
     uint64_t token;
     struct candidates_of_write candidates;
-    bool is_unprinted;               /* no line reports it, so `printed` is that of its claim */
+    bool is_unprinted;               /* no line reports it, so `printed` is that of its claim or refusal */
     uint32_t first_tally, n_tallies; /* only for write_match.c */
 };
 

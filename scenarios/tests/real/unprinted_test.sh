@@ -39,11 +39,16 @@ silent 'a newer claim gives it a newer token' 0 'no harm' 'sleep 5; echo >>lock;
 silent 'also if that is printed after the write' 0 'no harm' 'sleep 5; echo >>lock; echo >>data; echo mine 3'
 silent 'a claim that is never printed leaves the token open' 4 'no line reports its later change "data"' \
     'sleep 5; echo >>lock; echo >>data'
+says_not 'ignore change'
 silent 'a newer write without a line makes a printed one stale' 1 'a wrote with token 1, after b had written with token 2' \
     'sleep 5; echo >>data; echo wrote 1' 'before b prints "wrote": crash b'
 plays 'without a declared claim, an old owner is undecided' 4 'Declare the line with which a node gets its token' \
     "$write" 'node a runs "echo got 1; sleep 5; echo >>data"' 'at 1500ms: pause a for 1s' \
     'node b runs "sleep 3; echo got 2; echo >>data; echo wrote 2"'
+
+refused='line "fenced" means refused by "data"'
+silent 'a change after a refusal is a question' 4 'add `ignore change "log"`' 'sleep 5; echo fenced 1; echo >>log' "$refused"
+silent 'the next claim is none' 0 'no harm' 'sleep 5; echo fenced 1; echo >>lock; echo mine 3; echo >>log' "$refused"
 
 keys() { # NAME STATUS TEXT STEPS-OF-A
     plays "$1" "$2" "$3" "$write per key" "$claim per key" "node a runs \"$4; sleep 5; echo >>data\"" \
@@ -56,6 +61,7 @@ keys 'but not one whose write was reported' 0 'no harm' \
     'echo >>lock; echo mine 1 x; echo >>data; echo wrote 1 x; echo >>lock; echo mine 1 y'
 
 plays 'an empty text' 2 'p.fence:2:15: error: this text is empty' 'ignore change ""' "$write" "$b"
+plays 'a text of spaces' 2 'this text is empty' 'ignore change " "' "$write" "$b"
 plays 'a missing text' 2 'p.fence:2:15: error: expected a part of the statement in quotes' 'ignore change log' "$write" "$b"
 plays 'a misspelt word' 2 "did you mean 'change'" 'ignore chnage "log"' "$write" "$b"
 
@@ -68,6 +74,16 @@ if has_packages_for deposit; then
     plays 'a lock that raises hides no stale write' 1 'n1 wrote with token 1, after n2 had written with token 2' "$@" \
         'before n1 sends "SET state": pause n1 for 30s'
     plays 'a short pause is no harm' 0 'no harm' "$@" 'before n1 sends "SET state": pause n1 for 1s'
+
+    late() { # NAME STATUS TEXT COMMAND: a sends it after b has, and prints no line for it
+        plays "$1" "$2" "$3" 'server db runs redis' 'line "mine" means claim' "line \"wrote\" means write by \"${4%% *}\"" \
+            "node a runs \"echo mine 1; sleep 5; redis-cli -h db $4\"" \
+            "node b runs \"sleep 3; echo mine 2; redis-cli -h db $4; echo wrote 2\""
+    }
+    for command in 'hset h field 1' 'zadd z 1 member' 'getset x 1'; do
+        late "$command writes, although it adds nothing" 1 'a printed no line for its write' "$command"
+    done
+    late 'a script without a line may have written' 4 'declare the line with `means refused`' "eval 'return 1' 0"
 
     scripted() { # NAME STATUS TEXT ARGUMENT ENDING FAULT
         plays "$1" "$2" "$3" 'server db runs redis' "node n1 n2 runs \"/usr/bin/python3 scripted.py $4\"" \
