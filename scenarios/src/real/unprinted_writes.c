@@ -120,13 +120,33 @@ static void add_write(struct unprinted *x, const struct write *claim, const stru
     x->writes->is_reported[o - x->run->operations] = true;
 }
 
+/* A claim without a key stands for all keys, so the write may be for any that another node has written before it. One
+ * such key is enough to leave the run undecided. */
+static void add_for_any_key(struct unprinted *x, const struct write *claim, const struct real_line *line,
+                            const struct real_operation *o)
+{
+    for (const struct write *w = x->writes->list.row; w < x->writes->list.row + x->n_printed; w++) {
+        if (w->printed->node == o->event->node || w->token < claim->token || w->candidates.last == NULL ||
+            w->candidates.are_lost || w->candidates.from >= o->to)
+            continue;
+        struct write with_key = *claim;
+        with_key.key = w->key;
+        add_write(x, &with_key, line, o, false);
+        return;
+    }
+}
+
 /* With `per key`, tasks of one thread may work on several keys, and the write may be for any that is open. */
 static void add_with_tokens(struct unprinted *x, const struct real_line *line, const struct real_operation *o,
                             bool is_write)
 {
     const struct write *latest = latest_claim(x, o);
-    if (latest == NULL || latest->line->is_per_key != line->is_per_key)
+    if (latest == NULL)
         return;
+    if (line->is_per_key && !latest->line->is_per_key) {
+        add_for_any_key(x, latest, line, o);
+        return;
+    }
     bool is_certain = is_write && !may_have_newer_token(x, latest, o);
     for (const struct write *c = x->claims->list.row; line->is_per_key && c < latest; c++) {
         if (nearness(c, o) != nearness(latest, o) || strcmp(c->key, latest->key) == 0 || !is_open(x, c, o))

@@ -60,6 +60,13 @@ keys 'of two open keys, it may have either' 4 'may be out of order' 'echo >>lock
 keys 'but not one whose write was reported' 0 'no harm' \
     'echo >>lock; echo mine 1 x; echo >>data; echo wrote 1 x; echo >>lock; echo mine 1 y'
 
+any_key() { # NAME STATUS TEXT STEPS-OF-A
+    plays "$1" "$2" "$3" "$write per key" "$claim" "node a runs \"echo >>lock; echo mine 1; $4\"" \
+        'node b runs "sleep 3; echo >>lock; echo mine 2; echo >>data; echo wrote 2 x"'
+}
+any_key 'after a claim without a key, it may have any' 4 'may be out of order' 'sleep 5; echo >>data'
+any_key 'which does not matter if it is in time' 0 'no harm' 'echo >>data; sleep 5'
+
 plays 'an empty text' 2 'p.fence:2:15: error: this text is empty' 'ignore change ""' "$write" "$b"
 plays 'a text of spaces' 2 'this text is empty' 'ignore change " "' "$write" "$b"
 plays 'a missing text' 2 'p.fence:2:15: error: expected a part of the statement in quotes' 'ignore change log' "$write" "$b"
