@@ -168,6 +168,14 @@ static struct text guess_words(const struct trial *t)
                   real_node_name(t->plan, e->node), real_cut(real_text(t->run, e), LINE_BYTES));
 }
 
+/* Whether the stale change is not the request that the refusal names with `by`. To ignore that would hide the write. */
+static bool is_beside_refused_request(const struct trial *t, const struct real_event *refusal)
+{
+    const char *rest, *named = real_line_of(t->plan, t->run, refusal, &rest)->statement;
+    const struct real_event *change = t->verdict.stale.last;
+    return named != NULL && change != NULL && !request_contains(real_statement(t->run, change), named);
+}
+
 /* What the verdict has taken on trust, and what it has not believed. */
 static struct text write_violation_text(const struct trial *t, const struct real_event *stale,
                                         const struct real_event *newer, bool is_claim)
@@ -180,7 +188,7 @@ static struct text write_violation_text(const struct trial *t, const struct real
             real_node_name(t->plan, e->node), real_cut(real_text(t->run, e), LINE_BYTES));
         SAY(&out, "[?. {} printed no line for its write, so the token is that of \"{}\"]", meaning == MEANS_CLAIM,
             real_node_name(t->plan, e->node), real_cut(real_text(t->run, e), LINE_BYTES));
-        if (meaning == MEANS_REFUSED && e == stale && t->verdict.stale.last != NULL)
+        if (meaning == MEANS_REFUSED && e == stale && is_beside_refused_request(t, e))
             SAY(&out,
                 ": {}. If an old owner may make that change, add `ignore change \"TEXT\"` with a part of its text",
                 real_step_words(t, t->verdict.stale.last, LINE_BYTES));

@@ -98,7 +98,7 @@ static int length_without_values(const struct real_operation *o)
 {
     size_t n = strcspn(o->text, "(\"'$=0123456789\\");
     const char *second_word = o->text + strcspn(o->text, " ");
-    if (real_begins_with(o->text, "EVAL"))
+    if (n == 0 || real_begins_with(o->text, "EVAL"))
         n = strcspn(o->text, "\"\\");
     else if (real_begins_with(o->text, "EVALSHA|FCALL") && *second_word != '\0')
         n = (size_t)(second_word + 1 - o->text) + strcspn(second_word + 1, " \"\\");

@@ -48,6 +48,10 @@ plays 'without a declared claim, an old owner is undecided' 4 'Declare the line 
 
 refused='line "fenced" means refused by "data"'
 silent 'a change after a refusal is a question' 4 'add `ignore change "log"`' 'sleep 5; echo fenced 1; echo >>log' "$refused"
+silent 'the offered text is never empty' 4 'add `ignore change "1.log"`' 'sleep 5; echo fenced 1; echo >>1.log' "$refused"
+silent 'a refused write that has happened is stale' 1 'but the store shows a change' \
+    'sleep 5; echo >>data; echo fenced 1' "$refused"
+says_not 'ignore change'
 silent 'the next claim is none' 0 'no harm' 'sleep 5; echo fenced 1; echo >>lock; echo mine 3; echo >>log' "$refused"
 
 keys() { # NAME STATUS TEXT STEPS-OF-A
