@@ -95,8 +95,10 @@ static bool changes_place(const struct model_plan *p, const struct record *r, co
     const struct result_place place = v->differs.place;
     if (v->kind == RESULT_STUCK)
         return r->verb == V_GRANTS;
-    if (v->kind == RESULT_TWO_LEADERS)
+    if (v->kind == RESULT_STALE_WORK)
         return makes_leader(p, r, v);
+    if (v->kind == RESULT_REFUSED_WORK)
+        return false;
     switch ((enum place_kind)place.kind) {
     case PLACE_EFFECT:
         return r->verb == V_EFFECTS && r->field[EFFECTS_VALUE] == place.index &&
@@ -132,6 +134,24 @@ static uint32_t acknowledged_in_cleanup(const struct run *run)
     return 0;
 }
 
+/* The first work in the verdict's line that follows a failure of its worker, and that failure. Without any failure,
+ * it is the worker's last work in that line. */
+static void find_refused_work(const struct run *run, struct violation *v)
+{
+    uint32_t n, failure = 0;
+    const struct record *trace = sim_trace(run->sim, &n);
+    for (uint32_t i = 0; i < n && v->other == 0; i++) {
+        if (record_node(&run->model, &trace[i]) != run->result.asker)
+            continue;
+        if (trace[i].verb == V_FAILED || trace[i].verb == V_ACQUIRES) {
+            failure = trace[i].verb == V_FAILED ? i + 1 : 0;
+        } else if (trace[i].line == run->result.line) {
+            v->record = i + 1;
+            v->other = failure;
+        }
+    }
+}
+
 /* A result is judged at the end, and no event breaks its rule. So the story leads to the last two changes of the place
  * that differs. If nothing changed it, the story leads to a job that was acknowledged unfinished, to the last crash
  * or dead job, or else to the first failure. A refusal counts least, because an idle poll is one. */
@@ -152,6 +172,8 @@ static void find_result_records(struct run *run, struct violation *v)
             v->record = i + 1;
         }
     }
+    if (run->result.kind == RESULT_REFUSED_WORK)
+        find_refused_work(run, v);
     if (v->record == 0)
         v->record = acknowledged_in_cleanup(run);
     v->record = v->record != 0 ? v->record : failure;

@@ -14,6 +14,7 @@
 #include "model/clients/custom_lock.h"
 #include "model/queries/entries.h"
 #include "model/queries/query.h"
+#include "model/tables/statement.h"
 #include "model/tables/transaction.h"
 
 uint32_t query_step(struct sim *s, uint16_t client)
@@ -77,6 +78,59 @@ static bool acts_under_old_grant(const struct m *m, uint16_t client)
     return false;
 }
 
+/* The locks that some thread of a process has, and those that one has had since the process started. */
+static struct node_locks locks_of_node(const struct m *m, uint16_t process)
+{
+    struct node_locks locks = {0};
+    uint16_t end;
+    for (uint16_t client = clients_of(m, process, &end); client < end; client++)
+        for (uint64_t left = m->state->in_play; left != 0; left &= left - 1) {
+            const struct holding *g = holding_of(m, client, lowest_bit(left));
+            locks.has |= (uint64_t)g->held << lowest_bit(left);
+            locks.had |= (uint64_t)g->ever << lowest_bit(left);
+        }
+    return locks;
+}
+
+struct node_locks query_locks_of_node(struct sim *s, uint16_t process) { return locks_of_node(m_of(s), process); }
+struct unlocked_work query_unlocked_work(struct sim *s, uint16_t client) { return m_of(s)->notes[client].unlocked; }
+
+static bool thread_asks_for(const struct model_plan *p, uint16_t client, uint64_t locks)
+{
+    for (uint32_t pc = p->clients[client].code; pc < program_end(p, client); pc++)
+        if (step_asks_for(p, &p->code[pc]) & locks)
+            return true;
+    return false;
+}
+
+/* Notes a step of a lock's work that has succeeded without that lock. A thread that asks for the lock itself knows that
+ * it lacks it. Any other thread may only be slow to hear of a release, unless its node has never had the lock. */
+static void note_work_of_lock(struct m *m, uint16_t client, uint32_t pc)
+{
+    const struct work_of_step *work = &m->p->lock_work->of_step[pc];
+    struct unlocked_work *noted = &m->notes[client].unlocked;
+    if (work->needs == 0 || noted->kind == UNLOCKED_REFUSED)
+        return;
+    const struct node_locks locks = locks_of_node(m, client_process(m, client));
+    const bool has_other_lock = locks.has & ~work->seen_with & m->p->lock_work->asked;
+    for (uint64_t left = work->needs; left != 0 && noted->kind != UNLOCKED_REFUSED; left &= left - 1) {
+        const uint16_t lock = lowest_bit(left);
+        const uint64_t family = m->p->lock_work->family[lock];
+        if (has_other_lock || locks.has & family) {
+            if (noted->lock == lock)
+                *noted = (struct unlocked_work){0};
+            continue;
+        }
+        const bool is_refused = !(locks.had & family) || thread_asks_for(m->p, client, family);
+        if (work->doubted >> lock & 1)
+            m->inv.state->left_out = (struct assumed_lock){{m->p->code[pc].line}, lock, .is_missing = true};
+        else if (is_refused && work->insists >> lock & 1)
+            *noted = (struct unlocked_work){pc, lock, UNLOCKED_REFUSED};
+        else if (locks.had >> lock & 1 || !(locks.had & family))
+            *noted = (struct unlocked_work){pc, lock, UNLOCKED_FOR_NOW};
+    }
+}
+
 void notes_step_done(struct m *m, uint16_t client)
 {
     struct start_notes *n = &m->notes[client];
@@ -85,6 +139,8 @@ void notes_step_done(struct m *m, uint16_t client)
     bool again = n->failed_at == noted(m, client, c->pc);
     if (m->p->ran != NULL)
         m->p->ran[c->pc] |= RAN_DONE;
+    if (m->p->lock_work != NULL)
+        note_work_of_lock(m, client, c->pc);
     if (role & STEP_CHANGES && n->marks & BLOCK_GAVE_UP) { /* it may have written before its `if` */
         n->marks &= (uint8_t)~BLOCK_GAVE_UP;
         n->flags |= START_WROTE;
@@ -207,6 +263,8 @@ void notes_process_crashed(struct m *m, uint16_t process)
         note_unanswered(m, client);
         flags |= (uint8_t)(n->flags | (is_part_way(m, client) ? START_STOPPED : 0));
         n->changed_at = n->failed_at = n->marks = n->flags = 0;
+        if (n->unlocked.kind != UNLOCKED_REFUSED)
+            n->unlocked = (struct unlocked_work){0};
     }
     struct start_notes *n = &m->notes[first];
     if (flags & START_WROTE && n->n_earlier < EARLIER_STARTS_MAX)
@@ -224,6 +282,8 @@ void notes_digest(const struct m *m, uint16_t client, struct hasher *h)
     for (uint32_t i = 0; i < n->n_earlier && i < EARLIER_STARTS_MAX; i++)
         rest = rest << 8 | n->earlier[i];
     hash_words(h, (uint64_t)n->changed_at << 32 | n->failed_at, rest);
+    if (n->unlocked.kind != UNLOCKED_NEVER)
+        hash_word(h, (uint64_t)n->unlocked.lock << 16 | n->unlocked.kind);
 }
 
 struct worker_starts query_starts(struct sim *s, uint16_t process)
@@ -249,11 +309,13 @@ struct worker_starts query_starts(struct sim *s, uint16_t process)
     return w;
 }
 
-uint16_t query_requested(struct sim *s, uint16_t client)
+bool query_went_to_another(struct sim *s, uint16_t resource, uint16_t process)
 {
     const struct m *m = m_of(s);
-    const uint16_t call = m->clients[client].call;
-    return call == NONE16 ? NONE16 : m->calls[call].about;
+    const struct inv_lock *latest = &m->inv.locks[resource];
+    if (!is_lock(m->p, resource) || is_semaphore(m->p, resource) || m->p->locks[resource].shares)
+        return false;
+    return latest->grants > 0 && latest->holder.name != process_name(m, process);
 }
 
 bool query_has(struct sim *s, uint16_t client, uint16_t resource)

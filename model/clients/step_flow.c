@@ -77,7 +77,7 @@ static struct value effect_job(const struct m *m, uint16_t client, const struct 
 {
     uint16_t last = m->clients[client].last_job;
     uint16_t resource = k->for_var != NONE16 ? client_for(m, client, k) : last ? (uint16_t)(last - 1) : NONE16;
-    if (resource == NONE16 || is_lock(m->p, resource))
+    if (k->for_none || resource == NONE16 || is_lock(m->p, resource))
         return value_none();
     if (is_job(m->p, resource))
         return value_text(m->p->jobs[resource - m->p->n_locks].name);

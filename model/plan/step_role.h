@@ -10,6 +10,8 @@
 #ifndef FENCEPOST_MODEL_STEP_ROLE_H
 #define FENCEPOST_MODEL_STEP_ROLE_H
 
+#include <stdint.h>
+
 enum step_role {
     STEP_CHANGES = 1,
     STEP_CHANGE_IN_ROUND = 2, /* it is a change, or one can follow before a loop begins its next round */
@@ -22,6 +24,32 @@ enum step_role {
     /* An `if` that acts as a `require`: this branch skips the rest of the round's work, and no serial run takes it. */
     STEP_GIVES_UP_IF_TRUE = 256,
     STEP_GIVES_UP_IF_FALSE = 512
+};
+
+/* Which locks a step works for. Each member has a bit for each resource. scenarios/src/oracle/lock_work.c explains. */
+struct work_of_step {
+    uint64_t needs;     /* its node has one lock of each of these families, whenever it runs alone */
+    uint64_t seen_with; /* all that its node had at such a time */
+    uint64_t insists;   /* of `needs`: to take the step without the lock is harm at once */
+    uint64_t doubted;   /* of `needs`: the step may as well be meant for every worker */
+};
+struct lock_work {
+    const struct work_of_step *of_step; /* by instruction */
+    uint64_t asked;                     /* the locks that some worker asks for, and the leadership */
+    uint64_t family[64];                /* by resource: the locks that one line chooses between, such as shards */
+};
+
+/* Ordered by how much it shows. */
+enum unlocked_kind {
+    UNLOCKED_NEVER,
+    UNLOCKED_FOR_NOW, /* that is no harm unless it goes on for long, as with a request that was already under way */
+    UNLOCKED_REFUSED  /* the worker has not got the lock */
+};
+/* A thread has done a lock's work while its node did not have the lock. */
+struct unlocked_work {
+    uint32_t pc;
+    uint16_t lock;
+    uint16_t kind; /* enum unlocked_kind */
 };
 
 /* What has happened in one start of a worker. */

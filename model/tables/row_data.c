@@ -372,15 +372,3 @@ bool step_only_keeps_lock_row(const struct model_plan *p, const struct instr *k)
         return false;
     return !statement_writes_under_grant(p, k) || statement_only_notes_time(p, k);
 }
-
-uint64_t step_renews_rows(const struct model_plan *p, const struct instr *k)
-{
-    uint64_t renewed = 0;
-    for (const struct instr *part = k; part < step_parts_end(p, k); part++) {
-        if (part->op != OP_UPDATE || step_is_script(p, part) || p->tables[part->table].kind != TABLE_LOCK)
-            continue;
-        if (sets_grant(p, part) && !statement_claims(p, part) && !statement_gives_up(p, part))
-            renewed |= statement_rows(p, part);
-    }
-    return renewed;
-}

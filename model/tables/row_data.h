@@ -28,8 +28,6 @@ bool statement_sets_only_data(const struct model_plan *p, const struct instr *k)
 /* Whether the step only takes, renews or releases a row of a lock table. That is no work under the lock, even if it
  * also notes the time. It may be any step. */
 bool step_only_keeps_lock_row(const struct model_plan *p, const struct instr *k);
-/* The rows of lock tables whose lease the step or script may renew, with one bit for each resource. */
-uint64_t step_renews_rows(const struct model_plan *p, const struct instr *k);
 bool statement_only_gives_job_back(const struct model_plan *p, const struct instr *k); /* for any step */
 /* Whether no-stale-write judges this statement on any table. A claim begins a grant, so it is under none. The end of a
  * job is left to the rules for jobs. */

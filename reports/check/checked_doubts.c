@@ -189,7 +189,7 @@ struct text doubts_of_fix(const struct design *fixed)
     if (doubts >> DOUBT_SKIPPED & 1)
         SAY(&t, "[? And|But] {}.", t.n > 0, skipped_text(fixed, &reached.endings));
     if (lock_is_assumed(reached.left_out))
-        SAY(&t, "[? ]An {}.", t.n > 0, assumed_lock_text(&fixed->c->model, reached.left_out, LEFT_OUT_WORDS));
+        SAY(&t, "[? ]But {}.", t.n > 0, left_out_text(&fixed->c->model, reached.left_out));
     SAY(&t, "[[? ]The search of this fix assumes {}.]", t.n > 0,
         assumptions_text(approximations_of(&reached) & ~fixed->c->confirmed));
     return t;
@@ -328,6 +328,12 @@ static struct question_words question_of_assumed_lock(const struct design *d)
 {
     const struct model_plan *p = &d->c->model;
     const struct assumed_lock lock = d->answer->reached.left_out;
+    if (lock.is_missing)
+        return (struct question_words){
+            .asks = assumed_lock_text(p, lock, "does line {line} need {lock}?"),
+            .ending = PHRASE("a worker without that lock runs the line too"),
+            .no = words_only("If so, let such a worker skip it."),
+            .yes = with_line("If not, add this to the end of the line:", PHRASE("for none"))};
     struct question_words q = {
         .asks = assumed_lock_text(p, lock, "is it true that {writes} under {lock}?"),
         .ending = PHRASE("if so, an old holder overwrites newer data, but nothing in the file shows that"),

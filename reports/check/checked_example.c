@@ -183,10 +183,12 @@ static struct text result_harm(const struct run *r)
     const struct result_verdict *v = &r->result;
     if (v->kind == RESULT_STUCK)
         return PHRASE("[?end in a deadlock|stop the work for ever]", v->n_deadlocked > 0);
-    if (v->kind == RESULT_TWO_LEADERS && v->of_semaphore)
+    if (v->kind == RESULT_STALE_WORK && v->of_semaphore)
         return too_many_holders(r->c, v->about);
-    if (v->kind == RESULT_TWO_LEADERS)
+    if (v->kind == RESULT_STALE_WORK)
         return PHRASE("leave two leaders that both go on working");
+    if (v->kind == RESULT_REFUSED_WORK)
+        return PHRASE("let a worker do the work of {:shown} without that lock", r->c->sim.names->text[v->about]);
     if (v->kind == RESULT_LATE_EFFECT)
         return PHRASE("let two workers have a side effect under one lock at once");
     bool repeats = v->differs.place.kind == PLACE_EFFECT && v->differs.b.v > 0 && v->differs.a.v > v->differs.b.v;

@@ -265,6 +265,7 @@ static struct text sentence_of(const struct design *d, const struct requirement 
         if (r->name != NULL)
             return PHRASE("after the faults, no more workers go on under {:shown} than it has permits", r->name);
         return PHRASE("after the faults, only one leader goes on working");
+    case TOPIC_WORK_UNDER_LOCK: return PHRASE("a worker that has not got {:shown} does none of its work", r->name);
     case TOPIC_NO_ERROR: return PHRASE("no program stops with an error");
     case TOPIC_RULE: break;
     }

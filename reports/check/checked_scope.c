@@ -80,15 +80,13 @@ static void add_name(struct names_left *left, uint32_t reason, const char *name)
 }
 
 /* A leader that renews its lease keeps the others out even while it gets nothing done. Only a deadline shows that. */
-static bool loops_without_deadline(const struct model_plan *p)
+static bool loops_without_deadline(const struct design *d)
 {
+    const struct model_plan *p = &d->c->model;
     for (uint32_t i = 0; i < p->n_own_lines; i++)
         if (p->own_lines[i].within > 0)
             return false;
-    for (uint32_t i = 0; i < p->n_clients; i++)
-        if (locks_held_in_loops(p, i) != 0)
-            return true;
-    return false;
+    return result_scope(d->judge)->keeps_lock_in_loop;
 }
 
 /* Whether a question already names this subject. */
@@ -121,7 +119,7 @@ static void add_design(struct names_left *left, const struct design *d)
     left->has_state |= d->c->model.n_services > 0;
     left->switches_off |= plan_has_op(&d->c->model, OP_SWITCH_OFF);
     left->draws |= d->c->model.n_drawers > 0;
-    left->may_stall |= loops_without_deadline(&d->c->model);
+    left->may_stall |= loops_without_deadline(d);
 }
 
 /* Warns that lease-check guards every step. A user who writes a `check` step may think that it is the only check,

@@ -181,7 +181,7 @@ static int describe_split_brain(struct finding_made *m)
     if (r != NULL)
         m->split_brain = split_brain_sentence(r);
     if (m->split_brain.n > 0 && blames_old_leader(m->of.target->sp, r, m->of.z->culprit.invariant) &&
-        old_leader_harm(r, true, m->of.z->at) == NS_NEVER && r->result.kind != RESULT_TWO_LEADERS) /* it says so */
+        old_leader_harm(r, true, m->of.z->at) == NS_NEVER && r->result.kind != RESULT_STALE_WORK) /* it says so */
         text_add(&m->split_brain, ", but the old leader does not step down once the faults are over");
     if (m->split_brain.n > 0)
         m->of.split_brain = text_c(&m->split_brain);

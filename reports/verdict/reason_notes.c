@@ -458,7 +458,7 @@ static void read_all(struct reading *k)
     note_effects(k);
     note_no_token(k);
     if (lock_is_assumed(query_left_out(k->r->sim)))
-        *new_note(k) = assumed_lock_text(k->p, query_left_out(k->r->sim), "an " LEFT_OUT_WORDS);
+        *new_note(k) = left_out_text(k->p, query_left_out(k->r->sim));
     if (holds)
         note_early_end(k);
     else

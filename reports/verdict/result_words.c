@@ -131,7 +131,11 @@ struct text result_sentence(const struct run *r)
                           v->asker);
         return PHRASE("the faults are over and {:name} still asks, but nobody gets {:name} again", p->sim, v->asker,
                       v->about);
-    case RESULT_TWO_LEADERS:
+    case RESULT_REFUSED_WORK:
+        return PHRASE("{:name} has not got {:name}, and still does its work in line {}. If that line needs no lock, "
+                      "add `for none` there",
+                      p->sim, v->asker, v->about, v->line);
+    case RESULT_STALE_WORK:
         if (p->leadership == 0)
             return PHRASE("too many workers go on under {:name} for ever, among them {:name} and {:name}. Each must "
                           "stop when it loses the lock, or release it when it is done",

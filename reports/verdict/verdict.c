@@ -263,8 +263,18 @@ struct text assumed_lock_text(const struct model_plan *p, struct assumed_lock a,
     return PHRASE(words,
                   NAMED("writes", PHRASE("the [?writes in lines {} and {} are|write in line {} is]",
                                          first != 0 && first != last, first, last, last)),
-                  NAMED("lock", PHRASE("{:name}", p->sim, lock)),
+                  NAMED("line", PHRASE("{}", last)), NAMED("lock", PHRASE("{:name}", p->sim, lock)),
                   NAMED("for", PHRASE("[?for {:name}]", p->sim, can_name, lock)));
+}
+
+struct text left_out_text(const struct model_plan *p, struct assumed_lock a)
+{
+    if (a.is_missing)
+        return assumed_lock_text(p, a, "a worker without {lock} runs line {line} too. If that is meant, add `for none`");
+    return assumed_lock_text(p, a,
+                             "an old holder overwrites newer data if {writes} under {lock}, but nothing in the file "
+                             "shows that. If so, [add `{for}` there|let that thread read a `my.` variable that the "
+                             "holder sets]; if not, add `for none`");
 }
 
 void verdict_advice(struct text *t, const struct run *r, const struct violation *v)

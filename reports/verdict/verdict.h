@@ -19,11 +19,10 @@ void verdict_words(struct text *t, const struct sim_plan *plan, const struct vio
 /* The short form: "ledger accepted a stale write from w1". a broke the rule. */
 void verdict_result(struct text *t, const struct sim_plan *plan, const struct violation *v, const struct record *a);
 
-/* Fills {writes} with "the write in line 9 is", {lock} with its name, and {for} with "for NAME", if that works. */
+/* Fills {writes} with "the write in line 9 is", {line} with 9, {lock} with its name, and {for} with "for NAME", if
+ * that works. */
 struct text assumed_lock_text(const struct model_plan *p, struct assumed_lock a, const char *words);
-#define LEFT_OUT_WORDS                                                                                       \
-    "old holder overwrites newer data if {writes} under {lock}, but nothing in the file shows that. If so, " \
-    "[add `{for}` there|let that thread read a `my.` variable that the holder sets]; if not, add `for none`"
+struct text left_out_text(const struct model_plan *p, struct assumed_lock a); /* for query_left_out() */
 
 /* The name of a side effect, in quotes. */
 void verdict_effect(struct text *t, const struct sim_plan *plan, const struct record *r);

@@ -239,9 +239,11 @@ static struct requirement broken_by(const struct run *r, uint32_t rule)
         return of_rule(rule, TOPIC_RULE, NULL);
     if (r->result.kind == RESULT_LATE_EFFECT)
         return of_rule(rule, TOPIC_EFFECT_UNDER_LOCK, r->c->sim.names->text[r->result.about]);
+    if (r->result.kind == RESULT_REFUSED_WORK)
+        return of_rule(rule, TOPIC_WORK_UNDER_LOCK, r->c->sim.names->text[r->result.about]);
     if (r->result.kind == RESULT_STUCK)
         return of_rule(rule, TOPIC_PROGRESS, NULL);
-    if (r->result.kind == RESULT_TWO_LEADERS)
+    if (r->result.kind == RESULT_STALE_WORK)
         return of_rule(rule, TOPIC_ONE_LEADER, r->result.of_semaphore ? r->c->sim.names->text[r->result.about] : NULL);
     return of_rule(rule, r->result.differs.place.kind == PLACE_EFFECT ? TOPIC_EFFECT : TOPIC_DATA,
                    r->c->sim.names->text[r->result.about]);

@@ -31,11 +31,12 @@ enum requirement_state {
 enum requirement_topic {
     TOPIC_LINE, /* one `always` or `at end` line */
     TOPIC_RULE,
-    TOPIC_EFFECT, /* this and the next four are the parts of right-result */
+    TOPIC_EFFECT, /* this and the next five are the parts of right-result */
     TOPIC_EFFECT_UNDER_LOCK,
     TOPIC_DATA,
     TOPIC_PROGRESS,
     TOPIC_ONE_LEADER,
+    TOPIC_WORK_UNDER_LOCK,
     TOPIC_NO_ERROR
 };
 

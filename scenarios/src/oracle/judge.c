@@ -257,7 +257,6 @@ static void allocate(struct result_judge *j)
     struct arena *arena = &j->arena;
     j->subjects.flow = j->flow = plan->flow != NULL ? plan->flow : flow_new(arena, j->c);
     j->is_worker = arena_alloc(arena, j->c->sim.n_processes + 1);
-    j->worked = arena_alloc(arena, j->c->sim.n_processes + 1);
     j->asks_of_step = arena_alloc(arena, (plan->n_code + 1) * sizeof *j->asks_of_step);
     j->step_kind = arena_alloc(arena, plan->n_code + 1);
     j->says_ending = arena_alloc(arena, plan->n_own_lines + 1);
@@ -287,12 +286,12 @@ static void prepare(struct result_judge *j, const struct result_judge *like)
     find_workers(j);
     j->components = separate_components(plan);
     deadlock_prepare(j);
-    j->leader_locks = locks_of_leaders(plan);
     j->scope.loops_change = loops_change(j);
 
     /* What is left out. This takes trial runs. */
     if (!observer_begin(&j->plain, j, true))
         return;
+    find_lock_work(j, like);
     probe_endless(j, like);
     find_roles(&j->subjects);
     find_stated(j);

@@ -11,8 +11,8 @@
  *
  *     client, pc      who has just left a change or the end of a round, also by an error or a crash
  *     succeeded       it has left that step the usual way. serial.c counts a failed change only if the data changed
- *     done_by, done   who has just finished any step with success. two_leaders.c sees from this who still works
- *     served          the locks that were obtained. It only grows: stuck.c and two_leaders.c clear it before a probe
+ *     done_by, done   who has just finished any step with success. stale_work.c sees from this who still works
+ *     served          the locks that were obtained. It only grows: stuck.c and stale_work.c clear it before a probe
  *
  * What must stay true:
  *  1. What an event did is in `struct observer` only until the next event.
@@ -46,7 +46,7 @@ bool observer_begin(struct observer *o, struct result_judge *j, bool plain)
     if (plain)
         for (uint32_t process = 0; process < j->c->sim.n_processes; process++)
             begins[process] = plain_start_time(j, process);
-    const struct reference_run how = {&o->flow, o->roles, plain};
+    const struct reference_run how = {&o->flow, o->roles, plain ? NULL : result_lock_work(j), plain};
     o->r = RUN_NEW(CASE_COMPILED(j->c), .faults.begins = plain ? begins : NULL, .end = ENDS_NEVER,
                    .rules = JUDGED_AS_REFERENCE(&how), .reads.what = FOR_STATES);
     if (o->r == NULL) {

@@ -20,10 +20,7 @@
 #include "scenarios/src/oracle/observe_part.h"
 #include "scenarios/src/oracle/subjects_part.h"
 
-#define ALL_WORKERS NONE32
-
-/* Resets j->plain, and starts the worker with the process number `only`, or ALL_WORKERS. */
-static void start_workers(struct result_judge *j, uint32_t only)
+void start_workers(struct result_judge *j, uint32_t only)
 {
     observer_reset(&j->plain);
     for (uint16_t process = 0; process < (uint16_t)j->c->sim.n_processes; process++)

@@ -60,7 +60,9 @@
  *     probe.c          finds data that never settles, and work that a restart repeats
  *     stuck.c          finds workers that ask for a lock, a job or a primary for ever
  *     deadlock.c       finds workers that wait for each other
- *     two_leaders.c    finds a split-brain that outlasts the faults
+ *     lock_work.c      finds the steps that are a lock's work
+ *     stale_work.c     finds a worker that does such work without the lock
+ *     two_leaders.c    tells a search for split-brain whether two leaders outlast the faults
  *     stated.c         lets the file's requirements judge in place of the comparison
  *     endings.c        finds the results that are no harm, but that only a fault leads to
  *     peers.c          leaves out nodes that talk to each other, and so cannot run serially
@@ -210,6 +212,10 @@ ns observer_later(const struct observer *o, ns by); /* a time that far ahead, or
 
 /* --- probe.c, stuck.c --- */
 
+#define ALL_WORKERS NONE32
+/* Resets j->plain, and starts the worker with the process number `only`, or ALL_WORKERS. */
+void start_workers(struct result_judge *j, uint32_t only);
+
 #define QUIET_EVENTS 30000 /* a run also counts as settled after this many events without a change */
 #define PROBE_SETTLES 6    /* a probe watches for changes for this many times scope.settle, */
 #define PROBE_EVENTS 60000 /* or for this many events */
@@ -340,16 +346,22 @@ enum deadlock deadlock_probe(struct result_judge *j, struct observer *o, struct 
 /* How long the leases, timeouts and retries of a run may need to take effect after a fault (stuck.c). */
 ns time_to_recover(const struct result_judge *j, struct sim *s);
 
-/* --- two_leaders.c --- */
+/* --- lock_work.c, stale_work.c, two_leaders.c --- */
 
-/* These two return a bit for each resource: the locks under which a node can lead, and those with too many leaders. */
-uint64_t locks_of_leaders(const struct model_plan *p);
-uint64_t locks_with_two_leaders(const struct result_judge *j, struct sim *s);
-bool two_lead_after_faults(const struct result_judge *j, struct sim *s);
-/* Continues o, a copy of a run for which two_lead_after_faults() was true. Fills v if two leaders of this lock go on
- * working. */
-enum two_leaders { TWO_LEADERS_NONE, TWO_LEADERS_FOUND, TWO_LEADERS_UNKNOWN };
-enum two_leaders two_leaders_probe(struct result_judge *j, struct observer *o, uint16_t lock, struct result_verdict *v);
+enum work_kind { WORK_CHANGE = 1, WORK_AS_HOLDER = 2, WORK_FOR_PEERS = 4 };
+struct step_as_work {
+    uint8_t kinds;         /* enum work_kind */
+    bool in_changing_loop; /* its main loop changes data */
+    bool with_several;     /* a worker that runs alone has several locks of one family there */
+    uint64_t of_holder;    /* the locks whose work it is, as long as its node has not given them back */
+    uint64_t ahead;        /* the locks whose work its thread can reach in a loop, before it asks for them again */
+};
+void find_lock_work(struct result_judge *j, const struct result_judge *like); /* see result_judge_like() */
+/* Whether a run whose data is final could still do a lock's work without the lock. */
+bool may_work_without_lock(struct result_judge *j, struct sim *s);
+/* Replaces the verdict if it finds harm, or cannot tell. */
+void check_work_of_locks(struct result_judge *j, struct sim *s, struct result_verdict *v);
+ns grace_period(const struct flow *flow); /* in which an old holder can hear of the new one */
 
 /* --- the oracle of one case --- */
 
@@ -363,7 +375,7 @@ struct result_judge {
     uint16_t worker[RESULT_WORKERS_MAX]; /* the process of each worker */
     uint8_t pinged;                      /* one bit for each worker that some step may ping */
     uint8_t *is_worker;                  /* by process */
-    uint8_t *worked;                     /* by process; for two_leaders.c */
+    struct watched *watched;             /* by process; for stale_work.c */
     uint8_t *step_kind;                  /* by instruction: a number shared by steps that write the same subjects */
     uint64_t *asks_of_step;              /* by instruction: see step_asks_for() */
     LIST(uint64_t) asks;                 /* the distinct sets of locks in asks_of_step */
@@ -374,7 +386,9 @@ struct result_judge {
     uint8_t *never_settles;              /* by subject: what probe_endless() has seen, as in probe.c */
     uint64_t endless;                    /* the components in which some place is LEFT_UNSETTLED */
     uint64_t uses_wall;                  /* the processes on whose machines the wall clock can affect a run */
-    uint64_t leader_locks;               /* see locks_of_leaders() */
+    struct lock_work lock_work;
+    struct sighting *sightings; /* by instruction: what the trial runs of lock_work.c have seen */
+    struct step_as_work *as_work;        /* by instruction */
     ns longest_jump;                     /* the largest jump of a wall clock among the case's faults */
     struct observer plain;               /* it plays runs without faults */
     struct observer settled, later;      /* the judged run once its result is final; a probe that continues either */

@@ -6,8 +6,8 @@
  *  1. The data is compared with the results of serial runs (compare.c).
  *  2. Whatever the data says, the run is stuck if workers are deadlocked, or if the faults are over and a worker asks
  *     in vain for ever.
- *  3. Two leaders that both go on working long after the faults are harm (two_leaders.c). So is a side effect with
- *     neither key nor job that a worker has after its lock has gone to another, who has it too.
+ *  3. A lock's work is harm if the worker was refused, or lost the lock long ago (stale_work.c). So is a side effect
+ *     with neither key nor job that a worker has after its lock has gone to another, who has it too.
  *  4. If all that shows no harm, each component is judged alone, so that a fault in one hides nothing in another.
  *  5. The result may excuse broken rules (only_result.c). If it is right, we note for the report what work was skipped
  *     (skipped_work.c), and whether only a fault leads to it (endings.c).
@@ -62,28 +62,6 @@ static void check_progress(struct result_judge *j, struct sim *sim, struct resul
     }
 }
 
-static void check_two_leaders(struct result_judge *j, struct sim *sim, struct result_verdict *verdict)
-{
-    if (!two_lead_after_faults(j, sim))
-        return;
-    bool is_unknown = false;
-    /* Two leaders of one lock may do no harm, while those of the next do. */
-    for (uint64_t left = locks_with_two_leaders(j, sim); left != 0; left &= left - 1) {
-        if (!copy_run(j, sim, &j->later))
-            return;
-        const enum two_leaders outcome = two_leaders_probe(j, &j->later, lowest_bit(left), verdict);
-        if (outcome == TWO_LEADERS_FOUND) {
-            verdict->kind = RESULT_TWO_LEADERS;
-            return;
-        }
-        is_unknown |= outcome == TWO_LEADERS_UNKNOWN;
-    }
-    if (is_unknown) {
-        verdict->kind = unknown_future(j, verdict);
-        verdict->may_be_wrong = true;
-    }
-}
-
 static bool is_judged_effect(const struct subjects *subjects, name_id effect, uint64_t components)
 {
     const uint32_t subject = subject_of_effect(subjects, effect);
@@ -125,7 +103,7 @@ static void look_for_harm(struct result_judge *j, const struct judged_run *run, 
     if (deadlock != DEADLOCK_FOUND)
         check_progress(j, run->sim, verdict);
     if (!is_worse_than_half_done(verdict->kind))
-        check_two_leaders(j, run->sim, verdict);
+        check_work_of_locks(j, run->sim, verdict);
     if (is_worse_than_half_done(verdict->kind))
         return;
     if (deadlock == DEADLOCK_UNDECIDED)
@@ -316,7 +294,7 @@ bool result_stays_right(struct result_judge *j, struct sim *sim, struct result_v
     if (!j->scope.compares || run.too_many_starts)
         return false;
     const bool may_deadlock = j->suspects != NULL;
-    if (may_deadlock || locks_with_two_leaders(j, sim) != 0)
+    if (may_deadlock || may_work_without_lock(j, sim))
         return false;
     const rule_set broken = broken_excusable_rules(sim);
     if (broken != 0) {

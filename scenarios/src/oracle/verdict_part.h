@@ -6,7 +6,8 @@
  * judged run.
  *
  * The kinds of verdict are ordered (enum result_kind): UNJUDGED, NOT_COMPARED, RIGHT, OTHER_ENDING, EXCUSED, HALF_DONE,
- * WRONG, LATE_EFFECT, STUCK, TWO_LEADERS. HALF_DONE breaks the rule whole-work, and the kinds after it right-result.
+ * WRONG, LATE_EFFECT, STUCK, STALE_WORK, REFUSED_WORK. HALF_DONE breaks the rule whole-work, and the kinds after it
+ * right-result.
  *
  * Judging too mildly is the dangerous error, because an unsafe design may then count as SAFE. What cannot be decided is
  * NOT_COMPARED, which keeps a search from proving safety.

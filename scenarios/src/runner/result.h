@@ -82,7 +82,8 @@ enum result_kind {
     RESULT_WRONG,
     RESULT_LATE_EFFECT, /* two workers had a side effect without a key under one lock, one of them after its lease */
     RESULT_STUCK,       /* the faults are over and a worker still asks, but nobody gets the lock, job or primary */
-    RESULT_TWO_LEADERS  /* the faults are long over, and two leaders both go on working */
+    RESULT_STALE_WORK,  /* the faults are long over, and a node goes on with a lock's work while another has the lock */
+    RESULT_REFUSED_WORK /* a worker has not got a lock, and has done that lock's work all the same */
 };
 
 #define DEADLOCK_TOLD_MAX 8
@@ -103,8 +104,9 @@ struct result_verdict {
     ns settled_at; /* the run ended before its result was final, and this is the result at that time; 0: it did not */
     /* From RESULT_HALF_DONE on. */
     name_id about;              /* the store, table, queue, effect, lock or server */
-    name_id asker;              /* RESULT_STUCK: the worker that still asks */
-    name_id leaders[2];         /* RESULT_TWO_LEADERS */
+    name_id asker;              /* RESULT_STUCK: the worker that still asks; RESULT_REFUSED_WORK: the one that works */
+    uint32_t line;              /* RESULT_REFUSED_WORK: of that work */
+    name_id leaders[2];         /* RESULT_STALE_WORK: the node that goes on, and a rival, in the order of the file */
     bool of_semaphore;          /* likewise: they are two of more holders than it has permits */
     struct result_pair differs; /* a is this run's value, and b that of `nearest` */
     struct result_pair beside;  /* if each value is possible: one that does not go with it. Else a equals b */
@@ -153,8 +155,9 @@ enum effort {
 };
 void result_set_effort(struct result_judge *j, enum effort effort); /* j may be NULL */
 
-/* Every run that this judge is to judge needs these `roles` in its plan. */
+/* Every run that this judge is to judge needs these `roles` and this `lock_work` in its plan. */
 const uint16_t *result_roles(const struct result_judge *j);
+const struct lock_work *result_lock_work(const struct result_judge *j);
 /* s: a run of the case that has ended. It is not changed. False: no memory. */
 bool result_judge(struct result_judge *j, struct sim *s, struct result_verdict *out);
 /* See comes_true_fn. If the trial cannot tell, this is true, and the run's verdict is "not compared". */
@@ -188,6 +191,7 @@ struct result_scope {
     bool has_saved_effort;               /* some result was not compared, because of EFFORT_LOW */
     bool judges_whole_work;              /* some of the places are not those of peers */
     bool loops_change;                   /* a loop that keeps no run going can make a change */
+    bool keeps_lock_in_loop;             /* a worker that runs alone works on for ever without asking again */
     rule_set excusable;                  /* the rules that some run may be excused for */
     ns settle;                           /* after so long without a change, none is to come */
 };
@@ -309,7 +313,7 @@ uint64_t result_subject_hash(struct result_judge *j, struct sim *s, uint32_t sub
 /* --- two_leaders.c ------------------------------------------------------------------------------------- */
 
 struct run;
-/* If more nodes lead under this lock than it allows: their components. Else 0. */
+/* If several nodes lead under this leadership: their components. Else 0. */
 uint64_t rival_leaders(const struct model_plan *p, struct sim *s, uint16_t lock);
 /* Plays the next event of a copy of a run. False: none is due by that time. */
 typedef bool (*play_fn)(void *copy, ns until);

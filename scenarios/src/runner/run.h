@@ -177,6 +177,7 @@ struct replay_ending {
 struct reference_run {
     const struct flow *flow;
     const uint16_t *roles;
+    const struct lock_work *lock_work;
     bool is_plain; /* without the faults and the rules of the file */
 };
 struct replay_rules {

@@ -108,6 +108,7 @@ static void make_reference(struct compiled *c, const struct reference_run *refer
     c->model.flow = reference->flow;
     c->model.is_service = reference->flow->is_service;
     c->model.roles = reference->roles;
+    c->model.lock_work = reference->lock_work;
     c->model.skipped = NULL;
     c->judge = NULL;
     c->signs &= reference->is_plain ? 0 : ~RULES_OF_RESULTS;
@@ -202,7 +203,10 @@ static struct run *new_with(const struct compiled *c, const struct replay *x, un
     r->judge = c->judge != NULL || !judges ? c->judge : result_judge_new(c);
     if (r->judge != c->judge && (x->rules.asks_about_ending || reads_judgement(x)))
         result_look_for_endings(r->judge, true);
-    r->model.roles = r->judge != NULL ? result_roles(r->judge) : r->model.roles;
+    if (r->judge != NULL) {
+        r->model.roles = result_roles(r->judge);
+        r->model.lock_work = result_lock_work(r->judge);
+    }
     /* The model asks `omission` only in a run that notes its lines. */
     const bool notes_lines = r->model.ran == NULL &&
                              (x->faults.omission != NULL || (options & SIM_DIGEST && stated_rules(c) != 0));

@@ -110,16 +110,3 @@ TEST("an `if` has two successors, and nothing follows `raise` or `stop`")
     CHECK(memcmp(&steps.reached[first], (const uint8_t[]){1, 1, 0, 1, 0}, 5) == 0);
     arena_free(&arena);
 }
-
-TEST("a loop holds a lock only if some path reaches its end without a `release`")
-{
-    const struct instr *k;
-    const struct model_plan *p = program("  acquire l\n  repeat every 1s: write s/k 1\nuntil 5s\n", &k);
-    CHECK(p != NULL && locks_held_in_loops(p, 1) == 1 && locks_held_in_loops(p, 0) == 0);
-    CHECK(p != NULL && plan_does(p, WRITES_DATA) && !plan_does(p, HAS_SIDE_EFFECT));
-    p = program("  repeat every 1s:\n    acquire l\n    release l\nuntil 5s\n", &k);
-    CHECK(p != NULL && locks_held_in_loops(p, 1) == 0);
-    p = program("  acquire l\n  repeat:\n    write s/k 1\n    on failure:\n      release l\n      stop\nuntil 5s\n",
-                &k);
-    CHECK(p != NULL && locks_held_in_loops(p, 1) == 1);
-}

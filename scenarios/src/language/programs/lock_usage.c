@@ -112,7 +112,6 @@ static bool changes_data(const struct model_plan *p, const struct instr *k)
 struct thread_usage {
     uint64_t takes, jobs;                /* the locks that it takes, and the jobs that it may claim */
     uint64_t at_changes, at_stores;      /* the locks that it may hold at a change, and at a write to a store */
-    uint64_t in_loops;                   /* see locks_held_in_loops() */
     bool takes_exclusive;                /* it takes a job, or a lock that is not shared */
     bool changes, writes, writes_stores; /* whether it has any such step */
 };
@@ -122,11 +121,6 @@ static bool takes_exclusive(const struct model_plan *p, const struct instr *k)
     if (k->op == OP_ACQUIRE)
         return !is_semaphore(p, k->lock) && !(k->flags & STEP_SHARED);
     return step_asks_for(p, k) != 0 || step_claims_job(p, k);
-}
-
-static bool closes_endless_loop_of_user(const struct instr *k)
-{
-    return !step_is_from_protocol(k) && (step_is_periodic(k) || step_is_jump(k, JUMP_AGAIN));
 }
 
 static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t client, struct held *before)
@@ -140,12 +134,8 @@ static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t 
         for (uint32_t pc = code.first; pc < code.first + code.n; pc++)
             grows |= propagate(p, client, pc, before);
     }
-    uint64_t kept = 0, held_between_rounds = 0;
     for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
         const struct instr *k = &p->code[pc];
-        kept |= k->op == OP_ACQUIRE ? step_asks_for(p, k) : step_renews_rows(p, k);
-        if (closes_endless_loop_of_user(k))
-            held_between_rounds |= before[pc].once;
         u.takes |= locks_taken(p, k);
         u.jobs |= jobs_claimed(p, k);
         u.takes_exclusive |= takes_exclusive(p, k);
@@ -160,7 +150,6 @@ static struct thread_usage usage_of_thread(const struct model_plan *p, uint32_t 
             u.at_stores |= held;
         }
     }
-    u.in_loops = held_between_rounds & kept;
     return u;
 }
 
@@ -212,7 +201,7 @@ void find_lock_usage(const struct model_plan *p, struct arena *arena, struct pro
     struct thread_usage *threads = arena_alloc(arena, (p->n_clients + 1) * sizeof *threads);
     bool *acts_for_node = arena_alloc(arena, (p->n_clients + 1) * sizeof *acts_for_node);
     uint64_t *linked = arena_alloc(arena, (p->n_clients + 1) * sizeof *linked);
-    uint64_t *in_loops = arena_alloc(arena, (p->n_clients + 1) * sizeof *in_loops);
+    uint64_t *follows = arena_alloc(arena, (p->n_clients + 1) * sizeof *follows);
     uint64_t taken = 0, with_data = 0;
     if (arena->failed)
         return;
@@ -220,27 +209,30 @@ void find_lock_usage(const struct model_plan *p, struct arena *arena, struct pro
         threads[i] = usage_of_thread(p, i, before);
     for (uint32_t i = 0; i < p->n_clients; i++) {
         const struct thread_usage *own = &threads[i];
-        in_loops[i] = own->in_loops;
         taken |= own->takes;
         with_data |= own->at_changes;
         u->held_at_stores |= own->at_stores;
         if (own->writes_stores)
             u->held_at_stores |= own->jobs;
-        for (uint32_t k = 0; own->changes && k < p->n_clients; k++) {
-            if (k == i || process_of_client(p, k) != process_of_client(p, i))
+        for (uint32_t k = 0; client_is_users(p, i) && k < p->n_clients; k++) {
+            if (k == i || process_of_client(p, k) != process_of_client(p, i) || !(threads[k].takes | threads[k].jobs))
+                continue;
+            const uint64_t links = links_between(p, i, k, before);
+            follows[i] |= links;
+            if (!own->changes)
                 continue;
             with_data |= threads[k].takes;
             if (own->writes_stores)
                 u->held_at_stores |= threads[k].takes | threads[k].jobs;
             if (own->writes && !own->takes_exclusive && threads[k].takes_exclusive) {
                 acts_for_node[i] = true;
-                linked[i] |= links_between(p, i, k, before);
+                linked[i] |= links;
             }
         }
         if (acts_for_node[i])
             u->acts_for_node = acts_for_node;
     }
     u->linked = linked;
-    u->in_loops = in_loops;
+    u->follows = follows;
     u->locks_without_data = taken & ~with_data;
 }

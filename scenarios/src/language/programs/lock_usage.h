@@ -8,7 +8,7 @@
 #include "model/plan/plan.h"
 #include "sim/base/arena.h"
 
-/* Fills acts_for_node, linked, in_loops, locks_without_data and held_at_stores: see model/plan/roster.h. */
+/* Fills acts_for_node, linked, follows, locks_without_data and held_at_stores: see model/plan/roster.h. */
 void find_lock_usage(const struct model_plan *p, struct arena *arena, struct program_usage *u);
 
 #endif

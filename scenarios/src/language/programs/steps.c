@@ -42,8 +42,11 @@ static void complain_held(struct compile *c, const struct variable *v, const cha
 static void take_acts_for(struct compile *c, struct instr *i, bool writes)
 {
     const struct token *at = c->t;
-    if (at_word(c, "none"))
-        complain(c, at, "only 'write', 'update', 'insert' and 'delete' take 'for none'; name a lock or job here");
+    if (at_word(c, "none") && !step_is(i, ACTS_AS_HOLDER))
+        complain(c, at, "'fence' needs a token; name a lock or job here");
+    i->for_none = take_word(c, "none");
+    if (i->for_none)
+        return;
     i->for_var = take_held(c, 1u << TYPE_JOB | 1u << TYPE_ROW, "a job");
     if (i->for_var == NONE16 && c->locks.n == 0 && c->queues.n + c->tables.n > 0)
         complain_no_variable(c);
@@ -376,7 +379,7 @@ static void step_effect(struct compile *c)
     while (!c->bad && c->t->kind != T_END) {
         if (i.expr == NONE32 && take_word(c, "key"))
             i.expr = take_expr(c).first;
-        else if (i.for_lock == NONE16 && i.for_var == NONE16 && take_word(c, "for"))
+        else if (!step_has_for(&i) && take_word(c, "for"))
             take_acts_for(c, &i, false);
         else
             no_option(c, words, 2);
