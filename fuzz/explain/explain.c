@@ -112,6 +112,10 @@ static bool changes_place(const struct model_plan *p, const struct record *r, co
             if (r->object == p->cells[cell_at(p, p->tables[place.index].first_row + i, place.column)].name)
                 return true;
         return false;
+    case PLACE_LINKS:
+        if (place_is_in_store(place))
+            return r->verb == V_COMMITS && r->field[COMMITS_KEY] == p->registers[place.index].name;
+        [[fallthrough]];
     case PLACE_ROW_CONTENTS: return (r->verb == V_ADDS || r->verb == V_SETS) && r->actor == v->about;
     default: return (r->verb == V_ADDS || r->verb == V_ERASES) && r->actor == v->about;
     }

@@ -103,7 +103,7 @@ struct space {
         uint8_t kind, at_message;
         uint16_t victim, peer;
     } * families;
-    LIST(uint32_t) long_splits; /* the partitions that released versions left out for their long text: see stored.c */
+    LIST(uint32_t) stored_last; /* the partitions and exceptions that earlier versions left out: see stored.c */
     LIST(uint32_t) widened;     /* for each offer from `first_single` on, the one that strikes its whole server */
     LIST(ns) lengths;           /* of the offers with KIND_HOLDS_UP, each once */
     kind_set kinds;             /* bits of enum fault_kind on the menu */

@@ -8,7 +8,8 @@
  *  1. Stored indexes count the parts of the menu in the order in which versions added them. A new part must go at the
  *     end of parts[] below.
  *  2. Released versions left out the partitions of machines with long names. On the menu these stand among the others,
- *     so that names change no search. In a file they come after all parts.
+ *     so that names change no search. In a file they come after all parts. Behind them come the exceptions that
+ *     only a general handler catches, such as `on failure`.
  *  3. Size 0 of a swept fault means its greatest size. In a file, that is the greatest size of released versions. If
  *     today's differs, it is stored as NS_MAX.
  *  4. Released versions paused or slowed one table of a server. Those offers now strike the whole server, so in a file
@@ -54,10 +55,10 @@ static uint32_t place_to_stored(const struct space *sp, uint32_t place)
 {
     const uint32_t among_all = moved(sp, place, true);
     uint32_t stored = among_all;
-    for (uint32_t i = 0; i < sp->long_splits.n; i++) {
-        if (sp->long_splits.row[i] == place)
-            return sp->n_offers - sp->long_splits.n + i;
-        if (moved(sp, sp->long_splits.row[i], true) < among_all)
+    for (uint32_t i = 0; i < sp->stored_last.n; i++) {
+        if (sp->stored_last.row[i] == place)
+            return sp->n_offers - sp->stored_last.n + i;
+        if (moved(sp, sp->stored_last.row[i], true) < among_all)
             stored--;
     }
     return stored;
@@ -65,12 +66,12 @@ static uint32_t place_to_stored(const struct space *sp, uint32_t place)
 
 static uint32_t place_from_stored(const struct space *sp, uint32_t stored)
 {
-    const uint32_t first_long = sp->n_offers - sp->long_splits.n;
-    if (stored >= first_long)
-        return sp->long_splits.row[stored - first_long];
+    const uint32_t first_of_last = sp->n_offers - sp->stored_last.n;
+    if (stored >= first_of_last)
+        return sp->stored_last.row[stored - first_of_last];
     uint32_t among_all = stored;
-    for (uint32_t i = 0; i < sp->long_splits.n; i++)
-        if (moved(sp, sp->long_splits.row[i], true) <= among_all)
+    for (uint32_t i = 0; i < sp->stored_last.n; i++)
+        if (moved(sp, sp->stored_last.row[i], true) <= among_all)
             among_all++;
     return moved(sp, among_all, false);
 }

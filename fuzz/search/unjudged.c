@@ -47,9 +47,6 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
         for (uint32_t line = 0;
              (line = next_unjudged_line(c, target->ran, target->wanted & ~sp->seen, line)) != NONE32;)
             caveats_add(arena, all, unjudged_line_caveat(c, target->ran, line));
-    for (uint32_t pc = 0; target->ran != NULL && c->model.n_code == sp->c.model.n_code && pc < c->model.n_code; pc++)
-        if (target->ran[pc] & RAN_HELD)
-            caveats_add(arena, all, (struct caveat){CAVEAT_HELD_BACK, .line = c->model.code[pc].line});
     add_deadlines(arena, all, target, c);
     const uint32_t mishaps = target->ran != NULL ? target->ran[ran_mishaps(&sp->c.model)] : 0;
     for (caveat_set left = caveats_of_mishaps(mishaps); left != 0; left &= left - 1)

@@ -34,6 +34,7 @@ struct flow {
     bool has_unlisted;
     bool absolute; /* it may matter what time it is, and not just how long ago things were */
     bool opaque;   /* all that is asked of a `unique` is whether it equals another */
+    bool orders_uniques; /* a program may sort, compare or compute with values of `unique`, or send one as a token */
     bool scales;   /* something may grow faster or slower than the clocks */
     bool apart;    /* threads that change no data cannot affect each other */
     /* Programs read only their monotonic clocks, and no reading leaves its process. So only the age of a reading on its

@@ -288,11 +288,13 @@ static struct value of_statement(const struct m *m, const struct expr_scope *sco
     return (struct value){c[op->arg].v, c[op->arg].tag};
 }
 
-/* Ten digits, in no order, so that it cannot serve as a fencing token. The stride shares no factor with the range.
+/* Ten digits, in no order, so that it cannot serve as a fencing token. No stride shares a factor with the range.
  * Where no order is asked for, a search counts instead: its rounds then move by equal steps. */
 static struct value next_unique(struct m *m)
 {
-    const uint64_t least = UNIQUE_LEAST, range = 9 * least, stride = m->p->flow && m->p->flow->opaque ? 1 : 3437694103;
+    const uint64_t least = UNIQUE_LEAST, range = 9 * least;
+    const uint64_t strides[UNIQUE_ORDERS] = {3437694103, 1000003, range - 1000003};
+    const uint64_t stride = m->p->flow && m->p->flow->opaque ? 1 : strides[m->p->unique_order];
     m->state->uniques++;
     return value_int((int64_t)(least + m->state->uniques * stride % range));
 }

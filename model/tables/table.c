@@ -185,6 +185,9 @@ static void table_serve(struct m *m, uint16_t call)
     struct table t = table_of(m, k->service);
     if (m->p->has_statement_sessions && session_carrying(m, k) != NULL)
         connections_used(m, k);
+    if (RARELY(t.plan->expiry != 0) && call_is_about(k, ABOUT_ROW) && k->kind != REQ_GET &&
+        !step_is_script(m->p, instr_of(&t, k)))
+        expiry_forget(&t, false);
     if (call_is_about(k, ABOUT_SESSION))
         session_serve(m, call);
     else if (RARELY(step_is_script(m->p, instr_of(&t, k))))

@@ -81,10 +81,12 @@ void table_crashed(struct m *m, uint16_t service, enum losing losing)
     watches_crashed(m, service);
     transactions_crashed(m, service);
     sessions_crashed(m, service, losing);
-    if (losing == LOSING_EVERYTHING)
+    if (losing == LOSING_EVERYTHING) {
         m->numbers[t.table] = 0;
-    else if (t.plan->in_memory)
+        expiry_forget(&t, true);
+    } else if (t.plan->in_memory) {
         lose_memory(&t, losing);
+    }
     table_close_connections(m, service);
     for (uint32_t i = 0; i < t.plan->rows && losing == LOSING_EVERYTHING; i++) {
         uint32_t row = t.plan->first_row + i;
@@ -155,6 +157,8 @@ void table_data(const struct copy *c)
     struct table t = table_of(c->to, c->service);
     if (t.m->turn == NULL) /* a replica has its sessions from the log */
         sessions_data(c);
+    if (c->restores)
+        expiry_forget(&t, true);
     c->to->numbers[t.table] = c->from->numbers[t.table];
     for (uint32_t row = t.plan->first_row; row < (uint32_t)t.plan->first_row + t.plan->rows; row++) {
         copy_row(c, row);

@@ -7,9 +7,13 @@
  *     client could tell the difference, and no request that the pause has held meets an expired row.
  *  3. Of replicas only the running primary deletes, and it logs that as any other change.
  *  4. A locked row stays until it is free: the change that is under way may give it a later time.
+ *  5. A run goes on until its rows have expired, but its result has to show what they held. So a plan with roles keeps
+ *     a copy of each row that has expired since the last write to its table. That write drops the copies, and marks the
+ *     table as *forgetful*: it may lack rows for no other reason than time. No step reads any of this.
  *
  * Source: Redis, "EXPIRE", on how keys expire and how that is replicated.
  */
+#include "model/queries/query.h"
 #include "model/tables/session.h"
 #include "model/tables/table_part.h"
 #include "model/tables/transaction.h"
@@ -61,6 +65,42 @@ void expiry_update(const struct table *t)
     set_timer(t, first);
 }
 
+static bool keeps_expired_rows(const struct table *t)
+{
+    return t->m->p->roles != NULL && table_keeps_expired_rows(t->m->p, t->plan);
+}
+
+static void keep_expired_row(const struct table *t, uint32_t row)
+{
+    struct m *m = t->m;
+    m->expired_keys[row] = query_row_key(m->s, row);
+    memcpy(&m->expired_cells[first_cell(t, row)], &m->cells[first_cell(t, row)], t->plan->columns * sizeof *m->cells);
+}
+
+void expiry_forget(const struct table *t, bool loses_rows)
+{
+    struct m *m = t->m;
+    if (!keeps_expired_rows(t))
+        return;
+    for (uint32_t row = t->plan->first_row; row < (uint32_t)t->plan->first_row + t->plan->rows; row++) {
+        if (m->expired_keys[row].tag == TAG_NONE)
+            continue;
+        loses_rows = true;
+        m->expired_keys[row] = (struct value){0};
+        memset(&m->expired_cells[first_cell(t, row)], 0, t->plan->columns * sizeof *m->cells);
+    }
+    *m->forgetful_tables |= (uint64_t)loses_rows << t->table;
+}
+
+struct value query_expired_key(struct sim *s, uint32_t row) { return m_of(s)->expired_keys[row]; }
+
+struct value query_expired_cell(struct sim *s, uint32_t cell)
+{
+    return (struct value){m_of(s)->expired_cells[cell].v, m_of(s)->expired_cells[cell].tag};
+}
+
+uint64_t query_forgetful_tables(struct sim *s) { return *m_of(s)->forgetful_tables; }
+
 void expiry_timer(struct m *m, const struct timer *timer)
 {
     struct table t = table_of(m, m->p->actor_of[timer->thread].service);
@@ -72,6 +112,8 @@ void expiry_timer(struct m *m, const struct timer *timer)
         const struct row_state *r = &m->rows[row];
         bool has_lapsed = r->held && r->lapse_timer == NONE32 && !time_before(m->s, server_wall(&t), r->promised);
         m->state->counted++; /* a search must not take this round of a loop for an idle one */
+        if (keeps_expired_rows(&t))
+            keep_expired_row(&t, row);
         table_drop_row(&t, row, t.plan->name, has_lapsed);
     }
 }

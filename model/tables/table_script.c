@@ -119,6 +119,8 @@ void script_statement(struct m *m, uint16_t call, struct script_rows *rows)
         change_all(&t, call, rows);
         return;
     }
+    if (t.m->calls[call].kind != REQ_GET)
+        expiry_forget(&t, false);
     table_run(&t, call);
     /* A read with a `value` returns that value in place of a row, so it says nothing about a grant. */
     if (k->answer == ANS_REFUSED)

@@ -16,6 +16,7 @@
  */
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
+#include "reports/verdict/reason.h"
 #include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
 
@@ -27,7 +28,7 @@ static const struct result_entry *repeated_place(const struct design *d, uint32_
     const struct result_entry *found = NULL;
     for (uint32_t k = calm->n; k-- > 0 && result_repeat_is_doubtful(d->judge, i);) {
         const struct result_entry *e = &calm->entry[k];
-        if (result_subject_of(d->judge, e->place) == i && e->place.kind != PLACE_ROW_CONTENTS &&
+        if (result_subject_of(d->judge, e->place) == i && !place_is_hash(e->place) &&
             (found == NULL || e->value.v != result_at_start(d->judge, e->place).v))
             found = e;
     }
@@ -385,6 +386,12 @@ static struct question_words question_of_doubt(const struct design *d, enum doub
             .ending = PHRASE("a rolling update, which is the default in Kubernetes, runs both for a while"),
             .no = {.words = PHRASE("If both can run, give {} a second node with the same program.",
                                    subjects_of(d, CAVEAT_DEPLOY_ORDER))}};
+    case DOUBT_UNNAMED:
+        return (struct question_words){
+            .asks = PHRASE("does the real system have {}?", reason_gate_names(d->written, d->answer->unnamed_gates)),
+            .ending = PHRASE("language 1 switches such safeguards on unasked, and the design is not safe without them"),
+            .no = words_only("If it lacks one, write `without` and that name in the case."),
+            .yes = with_line("If it has them, name them in the file with:", PHRASE("{fencepost} upgrade {}", d->o->file))};
     case DOUBT_ONE_RUN:
         return (struct question_words){
             .asks = PHRASE("must {} (not judged) hold under faults?", subjects_of(d, CAVEAT_OUTSIDE_RULE)),

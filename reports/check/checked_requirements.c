@@ -214,6 +214,8 @@ static struct text result_text(const struct design *d, const struct requirement 
             continue;
         if (place.kind == PLACE_ROW_CONTENTS && r->has_mixed_rows) /* the number of rows is right */
             SAY(&t, "and with the same values in each row, ");
+        if (place.kind == PLACE_LINKS && r->has_mixed_rows)
+            SAY(&t, "with the same links between rows, ");
         if (place.kind == PLACE_ROW || place.kind >= PLACE_COUNT)
             continue;
         if (subject.is_effect) { /* a line of the file may have the upper bound already */
@@ -288,6 +290,8 @@ struct text requirement_text(const struct design *d, const struct requirement *r
     for (uint32_t e = 0; e < EXCUSES; e++)
         if (requirement_excuses(d, r) >> e & 1)
             SAY(&t, "[, {}]", excuse_table[e].words);
+    SAY(&t, "[?, but in some runs only from {} on, which is after `until`]", r->true_from > 0,
+        length_text(r->true_from));
     SAY(&t, "[?, if the workers start when the file says]", depends_on_order(d, r));
     return t;
 }

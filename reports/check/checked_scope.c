@@ -145,21 +145,6 @@ static struct text unordered(const struct design *d)
     return t;
 }
 
-/* The tables whose rows are compared without their keys, if there are several. A key may link a row of one to a row of
- * another, and a wrong link would go unnoticed. */
-static struct text tables_without_keys(const struct design *d)
-{
-    struct text names = {0};
-    struct subject s;
-    uint32_t n = 0;
-    for (uint32_t i = 0; d->judge != NULL && i < result_subjects(d->judge); i++) {
-        result_subject(d->judge, i, &s);
-        if (s.keys_vary && s.left_out == LEFT_IN && !s.is_effect && !s.is_queue)
-            SAY(&names, "[? and ]`{:shown}`", n++ > 0, (const char *)s.text);
-    }
-    return PHRASE("[?{}]", n > 1, names);
-}
-
 struct text checked_unjudged_data(const struct checked *k)
 {
     struct names_left left = {0};
@@ -169,8 +154,6 @@ struct text checked_unjudged_data(const struct checked *k)
     SAY(&rest, "[ The file ignores {}.]", &left.list[LEFT_IGNORED]);
     const struct design *shown = &k->design[k->shown];
     SAY(&left.list[IN_FIRST_LINE], "[[?, and ]the order of {}]", left.n[IN_FIRST_LINE] > 0, unordered(shown));
-    SAY(&left.list[IN_FIRST_LINE], "[[?, and ]which rows of {} share a key]", left.list[IN_FIRST_LINE].n > 0,
-        tables_without_keys(shown));
     SAY(&rest, "[ Not compared: {}.]", &left.list[IN_FIRST_LINE]);
     const caveat_set said_elsewhere = CAVEAT_BIT(CAVEAT_PHASES_SKIPPED) | CAVEAT_BIT(CAVEAT_EXCUSED_END) |
                                       (left.n[LEFT_IGNORED] > 0 ? CAVEAT_BIT(CAVEAT_IGNORED_PLACE) : 0);
@@ -274,7 +257,8 @@ void checked_scope_notes(const struct checked *k, struct text note[NOTES])
         [LEFT_LEASE] = "notes on the lock or job",
         [EXPIRING] = "the rows expire",
         [JOB_ENDS] = "any `done` value counts as finished",
-        [LEFT_VARIES] = "times, tokens or `unique` values",
+        [LEFT_VARIES] = "computed from times, tokens or generated values",
+        [LEFT_FENCE] = "copies of a token",
         [LEFT_AFTER_FAILURE] = "only written after a failure",
         [LEFT_UNSETTLED] = "never stops changing",
         [LEFT_PEERS] = "the nodes talk to each other",

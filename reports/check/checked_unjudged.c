@@ -31,6 +31,12 @@ static struct text what_is_asked(const struct design *d, const struct uncompared
         return PHRASE("may writes of {:shown} be missing?", name);
     if (u->kind == UNCOMPARED_JOB_END)
         return PHRASE("does it matter which of its `done` values {:shown} ends with?", name);
+    if (u->kind == UNCOMPARED_LEASE)
+        return PHRASE("is {:shown} the deadline of a lease?", name);
+    if (u->kind == UNCOMPARED_KEYS)
+        return PHRASE("does it matter which keys the rows of {:shown} get?", name);
+    if (u->kind == UNCOMPARED_NOTE || s->is_saved || s->left_out == LEFT_VARIES)
+        return PHRASE("does it matter which value {:shown} ends with?", name);
     if (u->kind == UNCOMPARED_EXPIRES)
         return PHRASE("does it matter what {:shown} holds until its row expires?", name);
     return PHRASE("does it matter [?[?whether and ]how often|whether] [?{:quoted} happens|{:shown} is written][? every "
@@ -69,7 +75,7 @@ struct text nothing_was_skipped(const struct design *d)
         x.b = value_in_result(result_reference(d->judge, i), place);
         is_certain = !result_pair_differs(&x);
     }
-    if (!is_certain)
+    if (!is_certain || value_is_placeholder(x.a))
         return subject_has_changed(d, result_subject_of(d->judge, place));
     const bool counts = place.kind == PLACE_ROWS || place.kind == PLACE_COUNT;
     if (counts || (x.a.tag == TAG_INT && short_of->value.tag == TAG_INT))
@@ -148,8 +154,17 @@ static struct answer_words how_to_judge(const struct design *d, const struct unc
         return (struct answer_words){
             PHRASE("If it matters, check the design without `expire at`, or add a line in this form:"),
             PHRASE("always: expect CONDITION")};
-    if (u->kind == UNCOMPARED_IN_GRANT)
+    if (u->kind == UNCOMPARED_IN_GRANT || u->kind == UNCOMPARED_NOTE)
         return advice_for_grant(s);
+    if (u->kind == UNCOMPARED_LEASE)
+        return (struct answer_words){
+            PHRASE("If so, declare it below its table, with `as lock` or `as queue`. For example:"),
+            PHRASE("as lock owner COLUMN until {:shown}", strrchr(s->text, '.') + 1)};
+    if (u->kind == UNCOMPARED_KEYS)
+        return (struct answer_words){.words = PHRASE("If it matters, keep that key in a column too, and write what must "
+                                                     "be true of that column.")};
+    if (s->is_saved || s->left_out == LEFT_VARIES)
+        return requirement_answer("it matters", (struct text){0});
     const struct subject_change change = result_change_of(d->judge, u->subject);
     const struct result_pair x = change.first;
     if (u->kind == UNCOMPARED_JOB_END && change.n > 0 && x.place.kind == PLACE_CELL)
@@ -171,6 +186,17 @@ static struct text why_unjudged(const struct design *d, const struct uncompared 
     const char *name = s->text;
     if (u->kind == UNCOMPARED_EXPIRES)
         return PHRASE("a run goes on until its rows have expired, so neither `at end` nor the comparison sees it");
+    if (u->kind == UNCOMPARED_LEASE)
+        return PHRASE("it looks like one, so the comparison leaves it out, with its owner and its counter");
+    if (u->kind == UNCOMPARED_KEYS)
+        return PHRASE("they differ from run to run, so a wrong link to another table would go unnoticed");
+    if (u->kind == UNCOMPARED_NOTE)
+        return PHRASE("it is taken for a note on the lock or job, but no `where` tests it");
+    if (s->left_out == LEFT_VARIES)
+        return PHRASE("it is computed from times, tokens or generated values, so it differs from run to run");
+    if (s->is_saved)
+        return PHRASE("[?it never stops changing|nodes that talk to each other have no runs to compare with]",
+                      s->left_out == LEFT_UNSETTLED);
     if (u->kind == UNCOMPARED_JOB_END)
         return PHRASE("each `done` value counts as finished");
     if (u->kind == UNCOMPARED_IN_GRANT && s->is_queue)
@@ -193,6 +219,8 @@ struct question_words unjudged_question(const struct design *d, const struct unc
         .ending = why_unjudged(d, u, &s),
         .no = how_to_judge(d, u, &s),
         .yes = {
-            PHRASE("If it does not matter, add[? this line. Your requirements about it are still checked]:", s.stated),
+            PHRASE("If [?that lease need not be judged|it does not matter], add[? this line. Your requirements about it "
+                   "are still checked]:",
+                   u->kind == UNCOMPARED_LEASE, s.stated),
             PHRASE("ignore {:shown}", (const char *)s.text)}};
 }

@@ -49,7 +49,10 @@ struct answer_words ignore_rule_answer(const char *if_so, const char *rule)
 
 /* --- conditions --------------------------------------------------------------------------------------------------- */
 
-static bool is_key_or_cell(struct result_place place) { return place.kind == PLACE_KEY || place.kind == PLACE_CELL; }
+static bool is_key_or_cell(struct result_place place) 
+{
+    return place.kind == PLACE_KEY || place.kind == PLACE_CELL || place.kind == PLACE_SAVED;
+}
 static bool is_count_of_rows(struct result_place place)
 {
     return place.kind == PLACE_ROWS || place.kind == PLACE_COUNT;
@@ -73,7 +76,7 @@ struct text changed_condition(const struct model_plan *p, struct result_pair x)
         return PHRASE("effect {:quoted} at least once", p->sim->names->text[x.place.index]);
     if (is_count_of_rows(x.place))
         return PHRASE("(count {}) != {}", result_place_text(p, x.place), x.b.v);
-    if (is_key_or_cell(x.place))
+    if (is_key_or_cell(x.place) && !value_is_placeholder(x.b))
         return PHRASE("{} != {}", result_place_text(p, x.place), literal(p, x.place, x.b));
     return (struct text){0};
 }

@@ -25,9 +25,8 @@ static bool has_real_system(const struct scenario *s, const struct compiled *c)
 void reason_note_lacking(struct reason *out, const struct scenario *s, const struct run *r)
 {
     const struct compiled *c = r->c;
-    uint32_t given = ((GATES_OF_USER & gates_all(&c->own_gates)) | c->lacks) & ~c->model.off_for_all & ~c->idle &
-                     ~c->asked_for;
-    if (c->model.language > 1 || given == 0 || !has_real_system(s, c) || out->n_notes == NOTES_MAX)
+    const uint32_t given = unnamed_gates(c);
+    if (given == 0 || !has_real_system(s, c) || out->n_notes == NOTES_MAX)
         return;
     const uint64_t most = 20 * r->events + 10000; /* without the safeguards, the run may never end */
     struct run *again = REPLAY(CASE_NAMED(s, c->name, .without = c->without | given, .put_back = c->put_back),

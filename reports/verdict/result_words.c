@@ -41,23 +41,40 @@ struct text result_place_text(const struct model_plan *p, struct result_place pl
         return PHRASE("{:name}/{}.{:name}", plan, p->tables[place.index].name, bare_key(p, place),
                       column_name(p, place));
     case PLACE_COUNT:
-        return PHRASE("{:name} where {:name} = {}", plan, p->tables[place.index].name, column_name(p, place),
-                      key_of(place));
+        return PHRASE("{:name} where {:name} [?!= none|= {}]", plan, p->tables[place.index].name, column_name(p, place),
+                      value_is_placeholder(key_of(place)), key_of(place));
+    case PLACE_LINKS:
+        if (place.column == LINKS_OF_KEY)
+            return PHRASE("{:name}", plan, p->registers[place.index].name);
+        if (place.column == LINKS_OF_ROWS)
+            return PHRASE("{:name}", plan, p->tables[place.index].name);
+        return PHRASE("{:name}.{:name}", plan, p->tables[place.index].name, column_name(p, place));
+    case PLACE_SAVED:
+        return PHRASE("{:name}.my.{:shown}[?\\[{}\\]]", plan, plan->processes[place.column].name,
+                      p->shared_names[place.index], place.tag != TAG_NONE, key_of(place));
     case PLACE_JOB: break;
     }
     name_id queue = place.column ? p->tables[place.index].name : p->queues[place.index].name;
     return place.tag == TAG_NONE ? PHRASE("{:name}", plan, queue) : PHRASE("the job {}", plan, key_of(place));
 }
 
+static struct text placeholder_text(const struct model_plan *p, struct result_place place, struct value v)
+{
+    if (place.kind == PLACE_CELL && p->columns[p->tables[place.index].first_column + place.column].is_claim_time)
+        return PHRASE("the time of a claim");
+    return PHRASE("a [?new time|[?token|generated value]]", v.v == RESULT_NEW_TIME.v, v.v == RESULT_NEW_TOKEN.v);
+}
+
 struct text result_value_text(const struct model_plan *p, struct result_place place, struct value v)
 {
-    if (v.tag == RESULT_NEW_TIME.tag && v.v == RESULT_NEW_TIME.v)
-        return PHRASE("the time of a claim");
+    if (value_is_placeholder(v))
+        return placeholder_text(p, place, v);
     switch ((enum place_kind)place.kind) {
     case PLACE_EFFECT: return PHRASE("{#time|times}", v.v);
     case PLACE_ROWS:
     case PLACE_COUNT: return PHRASE("{#row|rows}", v.v);
     case PLACE_ROW_CONTENTS: return PHRASE("values in other rows");
+    case PLACE_LINKS: return PHRASE("links to other places");
     case PLACE_ROW: return PHRASE("[?there|missing]", v.v != 0);
     case PLACE_JOB:
         return place.tag == TAG_NONE ? PHRASE("{#open job|open jobs}", v.v)
@@ -69,7 +86,9 @@ struct text result_value_text(const struct model_plan *p, struct result_place pl
 static struct text difference(const struct model_plan *p, const struct result_pair *d)
 {
     struct text place = result_place_text(p, d->place), got = result_value_text(p, d->place, d->a);
-    if (d->place.kind == PLACE_KEY || d->place.kind == PLACE_CELL)
+    if (d->place.kind == PLACE_LINKS)
+        return PHRASE("the generated values in {} link other places than without faults", place);
+    if (d->place.kind == PLACE_KEY || d->place.kind == PLACE_CELL || d->place.kind == PLACE_SAVED)
         return PHRASE("{} ends as {}, not {}", place, got, result_value_text(p, d->place, d->b));
     if (d->place.kind == PLACE_ROW_CONTENTS)
         return PHRASE("{} ends with the right values, but in the wrong rows", place);

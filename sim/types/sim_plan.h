@@ -89,7 +89,10 @@ struct fault_plan {
     uint8_t spans;     /* slow: if a strike replaces its amount, it lasts so many times as long; 0: `duration` stays */
     uint8_t sized;     /* enum fault_size: the number that a strike may replace; 0: its amount, or else its length */
     uint8_t outage;    /* enum outage */
-    uint8_t overtaken; /* delay: see sim_conn_give_up() */
+    union {
+        uint8_t overtaken;  /* delay: see sim_conn_give_up() */
+        uint8_t stays_down; /* deploy: no new process starts */
+    };
     uint16_t what;     /* message faults: 1 + the name of the only kind of message that counts; 0: any */
     uint16_t point;    /* HITS_POINT: which failure point */
     /* `whoever holds` compiles to consecutive faults, one for each possible victim. The first has their number in

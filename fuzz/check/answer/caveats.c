@@ -92,9 +92,6 @@ static void add_caveats_of_harmless_design(const struct design *d, struct answer
     for (uint32_t process = 0; process < p->sim->n_processes; process++)
         if (a->reached.open_starts & process_bit(process) && is_worker(p, process))
             add(a, (struct caveat){CAVEAT_OPEN_STARTS, .name = process_name(p, process)});
-    for (uint32_t line = 1; line <= FILE_LINES_MAX; line++)
-        if (line_set_has(&a->reached.held, line)) /* the safeguard drain-first has delayed or refused this step */
-            add(a, (struct caveat){CAVEAT_HELD_BACK, .line = line});
     find_undone_work(d, a);
     if (reads_a_replicated_key(p) && !(d->c->ignored_rules >> INV_LINEARIZABLE & 1))
         add(a, (struct caveat){CAVEAT_HISTORY, .name = invariant_table[INV_LINEARIZABLE].name});

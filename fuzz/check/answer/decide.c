@@ -13,6 +13,7 @@
 #include "fuzz/check/answer/unjudged.h"
 #include "fuzz/check/answer/verdict.h"
 #include "fuzz/check/base/replay.h"
+#include "fuzz/check/measure/overdue.h"
 #include "fuzz/check/prove/reached.h"
 #include "fuzz/check/prove/table.h"
 #include "fuzz/search/goal.h"
@@ -281,8 +282,27 @@ static void find_stopped_clocks(struct design *d)
     }
 }
 
+/* The safeguards that language 1 has switched on unasked, if the design may do harm without them. */
+static uint32_t find_unnamed_gates(const struct design *d)
+{
+    uint32_t asked = 0;
+    for (uint32_t row = 0; row < ROWS; row++)
+        asked |= d->cell[row].search.asked;
+    const struct narrowing without = {.wanted = design_harms(d, d->c), .without_gates = unnamed_gates(d->c) & asked};
+    if (without.without_gates == 0 || design_worst(d) == CELL_UNDECIDED)
+        return 0;
+    struct design *narrowed = search_narrowed(d, d->o, &without);
+    const bool needs_them = narrowed == NULL || design_worst(narrowed) >= CELL_UNDECIDED;
+    if (narrowed != NULL)
+        design_close(narrowed);
+    free(narrowed);
+    return needs_them ? without.without_gates : 0;
+}
+
 static void describe_harmless_design(const struct design *d, struct answer *a)
 {
+    a->unnamed_gates = find_unnamed_gates(d);
+    find_overdue_lines(d, a);
     find_unjudged_changes(d, a);
     a->doubts = find_doubts(d, a);
     a->never_ran = branches_never_run(&d->c->model, &a->reached);

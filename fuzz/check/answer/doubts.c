@@ -194,6 +194,8 @@ uint32_t find_doubts(const struct design *d, const struct answer *a)
     /* Skipped polls and rounds keep a design from SAFE. After a reduced search it has no proof anyway. */
     if (reduced_rows(d) == 0)
         doubts |= approximations_of(&a->reached);
+    if (a->unnamed_gates != 0)
+        doubts |= UINT32_C(1) << DOUBT_UNNAMED;
     if (a->unjudged.n > 0)
         doubts |= UINT32_C(1) << DOUBT_UNJUDGED;
     for (uint32_t i = 0; i < a->caveats.list.n; i++)

@@ -176,7 +176,7 @@ static void list_results(const struct design *d, const struct uses *u, struct an
     for (uint32_t i = 0; i < result_subjects(d->judge); i++) {
         result_subject(d->judge, i, &s);
         const bool is_compared = s.left_out == LEFT_IN;
-        if (is_compared && !s.is_queue && !s.expires)
+        if (is_compared && !s.is_queue && !s.expires && !s.is_saved)
             (void)listed(
                 a, of_rule(INV_RIGHT_RESULT, s.is_effect ? TOPIC_EFFECT : TOPIC_DATA, d->c->sim.names->text[s.owner]));
     }
@@ -276,7 +276,7 @@ bool mark_broken(struct answer *a, const struct design *d, enum row row, const s
             (rule == INV_WHOLE_WORK && cell->kind == CELL_HALF_DONE)) {
             struct requirement *r = listed(a, broken_by(x.r, rule));
             any_new |= requirement_break(r, row, cell);
-            r->has_mixed_rows |= r->topic == TOPIC_DATA && x.r->result.differs.place.kind == PLACE_ROW_CONTENTS;
+            r->has_mixed_rows |= r->topic == TOPIC_DATA && place_is_hash(x.r->result.differs.place);
         }
     }
     for (uint32_t i = 0; x.r != NULL && x.always_false && i < x.r->n_misses; i++) {

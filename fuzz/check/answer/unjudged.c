@@ -96,7 +96,7 @@ static void mutate(const struct design *d, struct answer *a, struct space *sp, u
     space_instrument(sp, arena_alloc(&a->arena, ran_bytes(p)), NULL, &mutant.omission);
     sp->skips_history = true;
     for (struct uncompared *u = a->unjudged.row; u < LIST_END(&a->unjudged) && !a->arena.failed; u++) {
-        if (u->kind == UNCOMPARED_EXPIRES)
+        if (u->kind == UNCOMPARED_EXPIRES || u->kind == UNCOMPARED_KEYS || u->needs_own_requirement)
             continue;
         for (uint32_t pc = 0; pc < p->n_code; pc++)
             steps[pc] = result_uncompared(d->judge, pc, &step) && step.subject == u->subject;
@@ -135,10 +135,12 @@ static void list_uncompared(const struct design *d, struct answer *a)
         uint32_t known = 0;
         while (known < a->unjudged.n && a->unjudged.row[known].subject != step.subject)
             known++;
-        if (known < a->unjudged.n)
-            a->unjudged.row[known].may_repeat |= step.may_repeat;
-        else
+        if (known == a->unjudged.n) {
             *LIST_ADD(&a->arena, &a->unjudged) = step;
+        } else {
+            a->unjudged.row[known].may_repeat |= step.may_repeat;
+            a->unjudged.row[known].needs_own_requirement |= step.needs_own_requirement;
+        }
     }
 }
 
@@ -162,7 +164,8 @@ static void list_ends_of_jobs(const struct design *d, struct answer *a)
     }
 }
 
-/* The question about the rows of an expiring table is also about each of its columns. */
+/* The question about the rows of an expiring table is also about each of its columns. One about a lease is about all
+ * of its parts. */
 static bool is_asked_with_its_table(const struct design *d, const struct answer *a, const struct uncompared *u)
 {
     struct subject column, table;
@@ -171,6 +174,8 @@ static bool is_asked_with_its_table(const struct design *d, const struct answer 
         result_subject(d->judge, other->subject, &table);
         const bool is_its_table = table.is_table && table.owner == column.owner;
         if (other->kind == UNCOMPARED_EXPIRES && other->subject != u->subject && is_its_table)
+            return true;
+        if (other < u && other->kind == UNCOMPARED_LEASE && u->kind == UNCOMPARED_LEASE && table.owner == column.owner)
             return true;
     }
     return false;

@@ -89,7 +89,6 @@ void reached_join(struct search_reach *all, const struct search_reach *more)
     for (uint32_t i = 0; i < LINE_SET_WORDS; i++) {
         all->branches.bits[i] |= more->branches.bits[i];
         all->tested.bits[i] |= more->tested.bits[i];
-        all->held.bits[i] |= more->held.bits[i];
         all->done.bits[i] |= more->done.bits[i];
         all->changes.bits[i] |= more->changes.bits[i];
     }

@@ -130,7 +130,6 @@ struct search_reach {
     struct line_set tested;   /* requirements whose `after` event, side effect or step has happened */
     struct line_set changes;  /* writes and side effects */
     struct line_set done;     /* those of them that have succeeded */
-    struct line_set held;     /* see RAN_HELD */
     struct excused excused;
     struct endings endings;
     struct skipped_polls polls;

@@ -46,6 +46,8 @@ struct design_file design_with_lines(const struct design *d, const struct check_
     if (x.text != NULL)
         x.scenario = (d->scored ? scenario_parse_unchecked : scenario_parse_loosely)(
             x.text, x.length, d->o->file, d->o->settings, d->o->n_settings, file_read_used, diags);
+    if (x.scenario != NULL && d->narrowing != NULL)
+        scenario_switch_off(x.scenario, d->case_index, d->narrowing->without_gates);
     return x;
 }
 

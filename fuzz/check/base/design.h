@@ -36,6 +36,7 @@ struct narrowing {
     struct line_set without_lines; /* several lines share one bit, so those that are decided are taken out */
     uint32_t n_ignored;            /* the same for the stores and tables of right-result */
     const char *ignored[IGNORED_MAX];
+    uint32_t without_gates;
 };
 
 struct design {

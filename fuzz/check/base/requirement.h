@@ -51,6 +51,7 @@ struct requirement {
     uint32_t line;        /* the line that states it; 0: none */
     enum row row;         /* if it is broken: the most ordinary faults that are known to break it */
     const struct check_cell *example;
+    ns true_from;        /* of an `at end` line: the latest time after `until` at which it came true; 0: there is none */
     bool has_mixed_rows; /* of a table: some run ends with the right values, but in the wrong rows */
 };
 
@@ -63,6 +64,7 @@ struct answer {
     struct search_reach reached;
     struct line_set never_ran; /* handlers and branches */
     uint32_t never_threw;      /* the line of a `work` whose handler is among these, but would catch an exception */
+    uint32_t unnamed_gates;    /* see DOUBT_UNNAMED */
     rule_set bugs;             /* the rules that this unsafe design should keep: see bugs_to_fix() */
     rule_set bugs_seen;        /* those that some run has violated, with or without harm */
     rule_set bugs_replayed;    /* those that the faults of the file violate */

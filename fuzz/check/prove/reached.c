@@ -125,12 +125,10 @@ static void note_step(const struct compiled *c, uint32_t pc, struct search_reach
     const bool states_requirement = step_states(step) != 0; /* as `expect` and `decide` do */
     if (states_requirement)
         line_set_put(&out->tested, step->line, true);
-    if (step_is(step, CHANGES_DATA))
+    if (step_is(step, CHANGES_DATA) || step->op == OP_SAVE)
         line_set_put(&out->changes, step->line, true);
     if (step_is(step, CHANGES_DATA) && ran & RAN_DONE)
         line_set_put(&out->done, step->line, true);
-    if (ran & RAN_HELD) /* the safeguard drain-first has made the step wait, or refused it */
-        line_set_put(&out->held, step->line, true);
     /* A side effect came after its lock had gone to another worker. NONE32: a rule judges that, or it cannot matter. */
     const uint32_t late = c->judge != NULL && ran & RAN_LATE ? result_late_subject(c->judge, pc) : NONE32;
     if (late != NONE32)

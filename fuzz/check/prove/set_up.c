@@ -98,7 +98,7 @@ enum space_problem take_written(struct cell_search *c, struct space **out)
 static bool timings_are_same(const struct timing *a, const struct timing *b)
 {
     bool same = a->n == b->n && a->slow_replica == b->slow_replica && a->delay == b->delay &&
-                a->is_phase == b->is_phase;
+                a->is_phase == b->is_phase && a->unique_order == b->unique_order;
     for (uint32_t i = 0; same && i < a->n; i++)
         same = a->start[i].process == b->start[i].process && a->start[i].at == b->start[i].at;
     return same;

@@ -214,6 +214,10 @@ static struct run_length usual_length(const struct space *written, ns longest_fa
 
 static void add_timing_lines(struct check_cell *lines, const struct compiled *c, const struct timing *timing)
 {
+    if (timing->unique_order != 0) {
+        cell_add_line(lines, timing->unique_order == UNIQUE_RISING ? "unique rising" : "unique falling");
+        lines->n_timing = lines->n_lines;
+    }
     if (timing->slow_replica != 0)
         add_slow_links(lines, &c->model, timing->slow_replica - 1);
     for (uint32_t i = 0; i < timing->n; i++) {

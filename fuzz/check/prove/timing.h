@@ -14,18 +14,21 @@
  *
  * Equal links can hide the danger too: every standby then gets a write at the same instant. So each replica in turn
  * gets slower links to the others, unless the file has a `net` line for one of them.
+ *
+ * So can the one order in which `unique` gives its values. If a program orders them, they also rise, and fall.
  */
 #ifndef FENCEPOST_FUZZ_CHECK_PROVE_TIMING_H
 #define FENCEPOST_FUZZ_CHECK_PROVE_TIMING_H
 
 #include "fuzz/check/base/cell.h"
 
-#define TIMINGS_MAX (2 * RESULT_WORKERS_MAX)
+#define TIMINGS_MAX (2 * RESULT_WORKERS_MAX + 2)
 
 /* How a timing differs from the file's own, which is called the *written* one. */
 struct timing {
     uint32_t n;            /* starts that are moved */
     uint32_t slow_replica; /* 1 + the replica whose links to the others are slower; 0: none */
+    uint32_t unique_order; /* enum unique_order; 0: as in the file */
     struct {
         uint16_t process;
         ns at;
@@ -35,7 +38,10 @@ struct timing {
 };
 #define WRITTEN_TIMING ((struct timing){0})
 
-static inline bool timing_is_written(const struct timing *t) { return t->n == 0 && t->slow_replica == 0; }
+static inline bool timing_is_written(const struct timing *t)
+{
+    return t->n == 0 && t->slow_replica == 0 && t->unique_order == 0;
+}
 struct timing timing_with_start(const struct space *written, uint16_t process, ns at); /* of one worker */
 /* These two fill `out`, and return how many timings there are. NONE32: no memory. */
 uint32_t find_other_timings(struct space *written, struct timing out[TIMINGS_MAX]);

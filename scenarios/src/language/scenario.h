@@ -127,6 +127,7 @@ enum doubt {
     DOUBT_MISREAD,  /* see CAVEAT_MISREAD. It has no such line either */
     DOUBT_UNLINKED, /* a write would be stale if its thread acted for its node's lock. `for none` confirms it */
     DOUBT_RANDOM,   /* see CAVEAT_RANDOM */
+    DOUBT_UNNAMED,  /* a file in language 1 does harm without the safeguards that it does not name */
     DOUBT_OLD_TERM,
     DOUBT_STARTS, /* see CAVEAT_OPEN_STARTS */
     DOUBT_UNDONE, /* see CAVEAT_NEVER_COMPLETED and CAVEAT_ALWAYS_REFUSED. `ignore PLACE` confirms it */
@@ -354,6 +355,9 @@ const struct compiled *scenario_compile_unseeded(const struct scenario *s, uint3
 /* The same with the lines of both sides of some gates, for a caller that leaves out one side while it plays. */
 const struct compiled *scenario_compile_both_ways(const struct scenario *s, uint32_t i, uint32_t without,
                                                   uint32_t put_back, uint32_t both_ways, struct diags *diags);
+/* The safeguards that a case in language 1 has without naming them, and that language 2 would not give it. */
+uint32_t unnamed_gates(const struct compiled *c);
+void scenario_switch_off(struct scenario *s, uint32_t i, uint32_t gates); /* in case i, for each later compilation */
 static inline uint32_t n_allowing(const struct compiled *c) { return c->n_mays + c->n_also; }
 /* The kind of fault that a `may` line allows, or that an `at most` line counts. Both timeouts have one word. */
 static inline uint8_t may_kind(uint8_t kind)

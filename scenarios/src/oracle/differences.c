@@ -64,9 +64,11 @@ static bool is_finished_work(const struct result_judge *j, struct result_place p
     return false;
 }
 
+/* A saved variable may be data, or only a note for the node's own recovery. So a difference in it is no harm. It is an
+ * other ending (endings.c), about which the user is asked. */
 bool values_match(const struct result_judge *j, const struct result_pair *pair)
 {
-    if (!result_pair_differs(pair) || is_accepted_repeat(j, pair))
+    if (!result_pair_differs(pair) || pair->place.kind == PLACE_SAVED || is_accepted_repeat(j, pair))
         return true;
     if (!is_failure_value(&j->subjects, pair->place, pair->a))
         return false;
@@ -83,7 +85,7 @@ bool value_is_possible(const struct result_judge *j, struct reference_span span,
             return true;
     }
     /* Another worker may still take a job. If only the contents of rows differ, each value is a possible one. */
-    return pair.place.kind == PLACE_JOB || pair.place.kind == PLACE_ROW_CONTENTS;
+    return pair.place.kind == PLACE_JOB || place_is_hash(pair.place);
 }
 
 /* A number that repeated work can push too far, such as a balance or the count of a side effect. */
@@ -140,7 +142,8 @@ static uint32_t count_differences(const struct result_judge *j, const struct res
 bool matches_whole_reference(const struct result_judge *j, const struct result *result, struct reference_span span)
 {
     /* Otherwise values_match() is plain equality, and the hash decides. */
-    const bool unequal_may_match = j->subjects.failure_value.n > 0 || ignores_rule(j, INV_EFFECT_ONCE);
+    const bool unequal_may_match = j->subjects.failure_value.n > 0 || ignores_rule(j, INV_EFFECT_ONCE) ||
+                                   j->subjects.keeps_expired != 0 || j->subjects.saved < j->subjects.effects;
     for (uint32_t i = 0; i < span.n; i++) {
         const struct reference *reference = &span.row[i];
         if (!reference->whole)

@@ -191,6 +191,19 @@ static void find_failure_handlers(struct result_judge *j)
     }
 }
 
+/* If rows expire between two writes even without faults, only the timing decides which of them a result would show.
+ * Returns whether there is such a table. */
+static bool leave_out_forgetful_tables(struct result_judge *j)
+{
+    if (j->subjects.keeps_expired == 0)
+        return false;
+    if (j->scope.workers <= RESULT_WORKERS_MAX && j->scope.settles)
+        (void)references_of_all_workers(j);
+    const uint64_t forgetful = j->subjects.keeps_expired & (j->calm.forgetful | j->forgetful_in_turn);
+    j->subjects.keeps_expired &= ~forgetful;
+    return forgetful != 0;
+}
+
 /* `repeat every` keeps a run going only in a main program, and only if the file has `until` and is written in version 2
  * of the language or later. */
 static bool loops_keep_run_going(const struct model_plan *plan, uint32_t client)
@@ -227,7 +240,7 @@ static void find_scope(struct result_judge *j)
         const uint64_t component = j->subjects.component[i];
         if (j->subjects.left_out[i] == LEFT_IN) {
             scope->has_places = true;
-            scope->judges_whole_work |= !(component & j->of_peers);
+            scope->judges_whole_work |= !(component & j->of_peers) && (i < j->subjects.saved || i >= j->subjects.effects);
         } else if (j->subjects.left_out[i] == LEFT_UNSETTLED) {
             j->endless |= component;
         }
@@ -304,6 +317,10 @@ static void prepare(struct result_judge *j, const struct result_judge *like)
     probe_calm(j);
     if (j->arena.failed)
         return;
+    if (leave_out_forgetful_tables(j)) {
+        drop_cached_references(j);
+        probe_calm(j);
+    }
     const bool drops_keys_of_effects = find_effects_of_batches(j);
     if (drops_keys_of_effects) {
         drop_cached_references(j);
@@ -379,7 +396,7 @@ uint32_t result_subject_of(const struct result_judge *j, struct result_place pla
 static bool subject_is_queue(const struct subjects *subjects, uint32_t subject)
 {
     if (subject >= subjects->queues)
-        return subject < subjects->effects;
+        return subject < subjects->saved;
     return subject >= subjects->tables && subjects->p->tables[subject - subjects->tables].kind == TABLE_QUEUE;
 }
 
@@ -396,8 +413,8 @@ void result_subject(const struct result_judge *j, uint32_t subject, struct subje
     out->stated = traits & TRAIT_STATED;
     out->decided = traits & TRAIT_DECIDED;
     out->unwatched = traits & TRAIT_UNWATCHED;
-    out->keys_vary = traits & TRAIT_KEYS_VARY;
     out->is_effect = subject >= subjects->effects;
+    out->is_saved = subject >= subjects->saved && subject < subjects->effects;
     out->is_queue = subject_is_queue(subjects, subject);
     out->is_table = subject >= subjects->tables && subject < subjects->queues;
     out->owner = subject_owner(subjects, subject);

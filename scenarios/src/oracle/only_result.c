@@ -62,6 +62,15 @@ static bool compares_settled_data(const struct result_judge *j)
     return false;
 }
 
+/* A result says only that such a place has a new value, and not which. */
+static bool hides_exact_values(const struct subjects *subjects, uint32_t subject)
+{
+    const bool is_claim_time = subject >= subjects->columns &&
+                               subjects->p->columns[subject - subjects->columns].is_claim_time;
+    const bool is_of_grant = subjects->left_out[subject] == LEFT_UNWRITTEN || subjects->left_out[subject] == LEFT_LEASE;
+    return source_varies(subjects->source[subject]) && !is_claim_time && !is_of_grant;
+}
+
 static rule_set excusable_rules(const struct result_judge *j)
 {
     const struct subjects *subjects = &j->subjects;
@@ -69,7 +78,7 @@ static rule_set excusable_rules(const struct result_judge *j)
         return 0;
     rule_set rules = rules_excused_by(WITH_ONLY_RESULT);
     for (uint32_t i = 0; i < subjects->tables; i++) /* the registers and columns */
-        if (subjects->left_out[i] == LEFT_VARIES || subjects->left_out[i] == LEFT_IGNORED)
+        if (subjects->left_out[i] == LEFT_IGNORED || hides_exact_values(subjects, i))
             rules &= ~RULE_BIT(INV_TOKEN_ORDER);
     for (uint32_t i = 0; i < subjects->p->n_tables; i++)
         if (subjects->p->tables[i].kind == TABLE_QUEUE && !jobs_end_alike(subjects->p, i))
@@ -79,7 +88,9 @@ static rule_set excusable_rules(const struct result_judge *j)
 
 static bool is_written_but_left_out(const struct subjects *subjects, uint32_t subject)
 {
-    return subjects->left_out[subject] != LEFT_IN && subjects->left_out[subject] != LEFT_UNWRITTEN;
+    if (subjects->left_out[subject] == LEFT_IN)
+        return hides_exact_values(subjects, subject);
+    return subjects->left_out[subject] != LEFT_UNWRITTEN;
 }
 
 static bool results_hide_cell(const struct subjects *subjects, uint32_t row, uint32_t column)
@@ -94,7 +105,7 @@ static bool results_hide_cell(const struct subjects *subjects, uint32_t row, uin
     /* A column of a lock or queue that is neither the user's data nor its owner, token, end of lease or state. */
     if (!column_is_data(&plan->roster, table, column) && !column_has_meaning(table, column))
         return true;
-    return table->expiry != 0 && subjects->left_out[subject] == LEFT_IN; /* no result shows what an expired row held */
+    return table->expiry != 0 && subjects->left_out[subject] == LEFT_IN; /* a result may lack an expired row */
 }
 
 /* left_out_data numbers its places as query_overwritten() does: first the registers, then the cells. */
@@ -133,9 +144,9 @@ rule_set broken_excusable_rules(struct sim *sim)
  * The other places of a table are about whole rows, so for them any column counts. */
 static bool was_overwritten(const struct model_plan *plan, struct sim *sim, struct result_place place)
 {
-    if (place.kind == PLACE_KEY)
+    if (place_is_in_store(place))
         return query_overwritten(sim, place.index);
-    if (place.kind == PLACE_EFFECT || place.kind == PLACE_JOB)
+    if (place.kind == PLACE_EFFECT || place.kind == PLACE_JOB || place.kind == PLACE_SAVED)
         return false;
     const struct table_plan *table = &plan->tables[place.index];
     const bool any_column = place.kind != PLACE_CELL && place.kind != PLACE_COUNT;

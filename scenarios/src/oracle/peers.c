@@ -11,7 +11,7 @@
  * What must stay true:
  *  1. Shared counters stay in the result, because an increment that a retry repeats is harmful in any design.
  *  2. Other shared data and side effects need a requirement or a rule, and get TRAIT_UNWATCHED if they have none.
- *  3. A table at a peer is its private state, and needs neither.
+ *  3. What a peer saves, or keeps in a table of its own, gets no such trait. uncompared.c decides about it.
  */
 #include "model/program/summary.h"
 #include "model/tables/statement.h"
@@ -34,6 +34,18 @@ static uint16_t node_of_table(const struct model_plan *plan, uint32_t table)
             return machine;
     }
     return NONE16;
+}
+
+uint64_t components_that_lead_or_decide(const struct model_plan *plan)
+{
+    uint64_t components = 0;
+    for (uint32_t client = 0; client < plan->n_clients; client++) {
+        const struct ids code = program_code(plan, client);
+        for (const struct instr *step = &plan->code[code.first]; step < &plan->code[code.first + code.n]; step++)
+            if (step->op == OP_LEAD || step->op == OP_DECIDE || step->op == OP_NATIVE)
+                components |= component_of_client(plan, client);
+    }
+    return components;
 }
 
 bool table_is_at_node(const struct model_plan *plan, uint32_t table) { return node_of_table(plan, table) != NONE16; }
@@ -158,7 +170,7 @@ void leave_out_for_peers(struct result_judge *j)
 
     for (uint32_t pc = 0; pc < plan->n_code; pc++) {
         const struct instr *step = &plan->code[pc];
-        const bool is_private = step->table != NONE16 && table_is_at_node(plan, step->table);
+        const bool is_private = step->op == OP_SAVE || (step->table != NONE16 && table_is_at_node(plan, step->table));
         if (!subjects->of_user[pc] || is_private)
             continue;
         for (struct written written = {0}; next_written(subjects, step, &written);) {

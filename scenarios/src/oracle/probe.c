@@ -71,7 +71,8 @@ static void watch_changes(struct result_judge *j, ns duration, struct history *h
     const struct play_limit limit = limit_from_now(plain, duration, PROBE_EVENTS);
     result_read(&j->subjects, sim, before);
     while (observer_next(plain, limit)) {
-        if (!observer_saw_change(plain))
+        const bool has_saved = plain->done_by != NONE16 && j->c->model.code[plain->done].op == OP_SAVE;
+        if (!observer_saw_change(plain) && !has_saved)
             continue;
         result_read(&j->subjects, sim, after);
         if (after->hash == before->hash)

@@ -19,7 +19,7 @@
  * Words:
  *     place          one value of a result: a key of a store (a "register"), a cell, the count of a side effect, ...
  *     subject        the places that are compared or left out together: a register, a column, a table's rows or
- *                    jobs, a queue, or a side effect. `left_out[subject] == LEFT_IN` means that it is compared
+ *                    jobs, a queue, a saved variable or a side effect. It is compared if `left_out` is LEFT_IN
  *     client         a thread that runs a program. One with `keeps_for != NONE16` only renews another's lease
  *     change, round  a step that writes data or has a side effect; one pass of a loop (model/plan/step_role.h)
  *     worker         a node whose program asks for a lock or makes a change: see j->is_worker. The function
@@ -50,8 +50,9 @@
  *     references.c     caches the reference results, and sets the budget of a search for them
  *     serial.c         enumerates the reference runs
  *     values.c         reads a result from the simulator, and iterates over two side by side
+ *     links.c          compares generated values by which places share them
  *     subjects.c       numbers the subjects, and finds those that a step writes
- *     taint.c          leaves out times, tokens and leases
+ *     taint.c          finds the places that hold times, tokens and generated values
  *     batch_effects.c  compares only the total of a side effect that belongs to no single job
  *     after_failure.c  leaves out what only failure handlers write
  *     roles.c          finds the changes and the rounds of each program
@@ -99,10 +100,31 @@ enum subject_trait {
     TRAIT_MARKED = 128    /* a temporary mark for the subjects that a line reads (stated.c) */
 };
 
+/* Where the values of a subject come from: see taint.c. From SOURCE_STAMP on, they differ from run to run. */
+enum source_kind {
+    SOURCE_PLAIN,
+    SOURCE_NUMBER,    /* a plain number, which could be mistaken for a token or a generated value */
+    SOURCE_DURATION,  /* a plain time. The detail is that time, or NS_NEVER if there are several */
+    SOURCE_STAMP,     /* the reading of a clock. The detail is the constant that was added to it */
+    SOURCE_TOKEN,     /* a copy of a token, a version or a declared deadline */
+    SOURCE_GENERATED, /* by `unique` or `next`. The detail tells the generators apart */
+    SOURCE_MIXED      /* several of these, or something that was computed from one */
+};
+enum { NUMBER_COMPUTED = 1 }; /* the detail of SOURCE_NUMBER, if it may be no constant */
+struct source {
+    enum source_kind kind;
+    int64_t detail;
+};
+static inline bool source_varies(struct source source) { return source.kind >= SOURCE_STAMP; }
+
 struct subjects {
     const struct model_plan *p;
     const struct flow *flow;
-    uint32_t columns, tables, queues, effects, n; /* the first subject of each kind; registers begin at 0 */
+    uint32_t columns, tables, queues, saved, effects, n; /* the first subject of each kind; registers begin at 0 */
+    struct source *source;      /* by subject: of its values; for a table or side effect, of its keys */
+    struct link *links;         /* scratch space for links.c; NULL: no subject has generated values */
+    uint64_t keeps_expired;     /* the tables whose expired rows are part of results */
+    uint8_t *entries;           /* by `my.` variable: how many it stands for, if it is the first of an indexed one */
     LIST(name_id) effect;
     uint8_t *left_out, *traits; /* by subject: an enum left_out, and bits of enum subject_trait */
     uint8_t *ignored;           /* by subject: `ignore` names it, even if it belongs to a lock or job */
@@ -127,7 +149,7 @@ void subject_text(const struct subjects *x, uint32_t subject, char text[PLACE_TE
 name_id subject_owner(const struct subjects *x, uint32_t subject); /* its store, table, queue or effect */
 
 bool subject_notes_grant(const struct subjects *x, uint32_t subject); /* see UNSEEN_NOTE */
-/* Whether the subject is in rows that expire. A run goes on until such rows are gone, so no result has them. */
+/* Whether the subject is in rows that expire, and no result shows what they held. */
 bool subject_expires(const struct subjects *x, uint32_t subject);
 bool subject_has_several_job_ends(const struct subjects *x, uint32_t subject); /* see UNSEEN_JOB_END */
 
@@ -135,7 +157,7 @@ bool subject_has_several_job_ends(const struct subjects *x, uint32_t subject); /
  * end. *value gets the written expression, or NONE32. */
 uint32_t step_target(const struct subjects *x, const struct instr *k, uint32_t *cursor, uint32_t *value);
 
-/* Leaves out what holds times, tokens and `unique` values, and finds the keys that vary. */
+/* Finds the source of each subject, leaves out what cannot be compared, and finds the keys that vary. */
 void leave_out_varying(struct arena *arena, struct subjects *x);
 bool find_effects_of_batches(struct result_judge *j); /* gives them TRAIT_KEYS_VARY; false: there are none */
 
@@ -155,6 +177,7 @@ bool effect_has_upper_bound(const struct result_judge *j, name_id effect); /* in
 bool effect_has_lower_bound(const struct result_judge *j, name_id effect);
 bool requirements_mention(const struct result_judge *j, struct ids words); /* whether any has one of these values */
 void leave_out_for_peers(struct result_judge *j);
+uint64_t components_that_lead_or_decide(const struct model_plan *p);
 bool table_is_at_node(const struct model_plan *p, uint32_t table);
 bool expr_adds(const struct model_plan *p, uint32_t expr);
 /* Whether the side effect has the same key in every attempt, so that the rule effect-once checks it. */
@@ -169,7 +192,19 @@ void add_skipped(struct endings *all, uint32_t skipped, const struct result_entr
 void note_skipped_work(struct result_judge *j, struct result_pair pair);
 enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject);
 
-/* --- values.c --- */
+/* --- values.c, links.c --- */
+
+/* One place of a result that holds a generated value. */
+struct link {
+    int64_t value, generator;
+    struct result_place place; /* as PLACE_LINKS names it */
+    uint32_t row;              /* the places of one row have the same number here; NONE32: it is in no row */
+    uint64_t hash;             /* of the place and of what else its row holds */
+    uint64_t name[2];          /* of the value, after each round of links.c */
+};
+/* Turns n links into entries with PLACE_LINKS, and passes each to add(). */
+void summarise_links(struct link *links, uint32_t n, struct result *result,
+                     void (*add)(struct result *result, struct result_place place, struct value value));
 
 uint32_t result_capacity(const struct subjects *x);
 void result_read(const struct subjects *x, struct sim *s, struct result *out);
@@ -382,6 +417,7 @@ struct result_judge {
     LIST(uint32_t) left_out_data;        /* places, as query_overwritten() numbers them */
     uint64_t components;                 /* the components with a program; 0 if the file has only one */
     uint64_t judged;                     /* the processes of the components that are not hidden */
+    uint64_t forgetful_in_turn;          /* the forgetful tables of all SERIAL_WHOLE runs so far */
     uint64_t of_peers;                   /* the components whose nodes talk to each other: see peers.c */
     uint8_t *never_settles;              /* by subject: what probe_endless() has seen, as in probe.c */
     uint64_t endless;                    /* the components in which some place is LEFT_UNSETTLED */

@@ -26,6 +26,7 @@ static bool write_counts_as_change(enum left_out left_out)
     case LEFT_IN:                 /* it is compared */
     case LEFT_LEASE:              /* the owner or the end of a lease */
     case LEFT_VARIES:             /* times and tokens */
+    case LEFT_FENCE:
     case LEFT_PEERS: return true; /* data of nodes that cannot run serially */
     default: return false;        /* it is ignored, never settles, or only a handler or a protocol writes it */
     }
@@ -36,7 +37,7 @@ static bool makes_change(const struct subjects *subjects, uint32_t pc)
 {
     const struct instr *code = subjects->p->code, *end = step_parts_end(subjects->p, &code[pc]);
     for (uint32_t part = pc; &code[part] < end; part++) {
-        if (!subjects->of_user[part])
+        if (!subjects->of_user[part] || code[part].op == OP_SAVE) /* see values_match() */
             continue;
         for (struct written written = {0}; next_written(subjects, &code[part], &written);)
             if (write_counts_as_change((enum left_out)subjects->left_out[written.subject]))
@@ -92,6 +93,18 @@ static bool last_write_wins(const struct subjects *subjects, const struct instr 
             return true;
     }
     return false;
+}
+
+/* Recognises a `delete` without `where` that says `on refused: go on`. It is refused only if the row is gone already. */
+static bool deletes_if_there(const struct model_plan *plan, const struct instr *step)
+{
+    if (step->op != OP_ERASE || plan->tables[step->table].kind != TABLE_PLAIN ||
+        plan->statements[step->statement].where != NONE32)
+        return false;
+    const struct handler *handler = handler_for(plan, step->handlers, ERR_REFUSED);
+    if (handler == NULL || !step_is_jump(step + 1, JUMP_PLAIN))
+        return false;
+    return step_is_jump(&plan->code[handler->code], JUMP_PLAIN) && plan->code[handler->code].jump == step[1].jump;
 }
 
 /* Whether a write or side effect of the user's can come at this step, or later in its round. The roles cannot tell,
@@ -168,7 +181,7 @@ static uint16_t local_roles(const struct subjects *subjects, uint32_t pc)
         roles |= STEP_KEYLESS_EFFECT;
     if (subjects->compensates[pc])
         roles |= STEP_COMPENSATES;
-    if (last_write_wins(subjects, is_insert_of_upsert ? step - 1 : step))
+    if (last_write_wins(subjects, is_insert_of_upsert ? step - 1 : step) || deletes_if_there(plan, step))
         roles |= STEP_LAST_WRITE_WINS;
     if (step_awaits_round(step) || sleeps_in_loop)
         roles |= STEP_POLLS;

@@ -299,8 +299,11 @@ static void record(struct search *search, const struct branch *branch)
         return;
     if (some_start_must_go_on(search, branch))
         return;
-    if (search->depth == SERIAL_WHOLE)
+    if (search->depth == SERIAL_WHOLE) {
         raise_counts(&search->out->most, &branch->counts);
+        if (search->j->subjects.keeps_expired != 0)
+            search->j->forgetful_in_turn |= query_forgetful_tables(sim_in(search));
+    }
     if (is_whole && !search->j->keeps_all_references && breaks_a_rule(search)) {
         search->out->breaks_rule = true;
         return;

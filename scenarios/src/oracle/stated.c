@@ -66,6 +66,8 @@ static bool event_is_about(const struct subjects *subjects, const struct pattern
 {
     const name_id owner = subject_owner(subjects, subject);
     const bool is_register = subject < subjects->columns, is_effect = subject >= subjects->effects;
+    if (subject >= subjects->saved && !is_effect)
+        return false;
     if (is_row_of(subjects->p, event->object, owner))
         return true;
     if (is_effect)
@@ -114,6 +116,10 @@ static void mark_read(struct subjects *subjects, uint32_t expr, uint8_t trait)
             subjects->traits[subjects->tables + op->arg] |= trait;
             break;
         case EX_SCAN_END: depth--; break;
+        case EX_VISIBLE:
+            if (plan->saves)
+                subjects->traits[subjects->saved + plan->visible[op->arg].variable] |= trait;
+            break;
         case EX_JOB: subjects->traits[subjects->queues + plan->jobs[op->arg].queue] |= trait; break;
         case EX_FACT:
             if (plan->facts[op->arg].kind != FACT_NO_LEADER)

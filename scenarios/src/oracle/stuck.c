@@ -151,9 +151,9 @@ static struct running count_running(const struct model_plan *plan, struct sim *s
 bool place_is_down(const struct result_judge *j, struct sim *sim, struct result_place place)
 {
     const struct model_plan *plan = &j->c->model;
-    if (place.kind == PLACE_EFFECT || place.kind == PLACE_JOB)
+    if (place.kind == PLACE_EFFECT || place.kind == PLACE_JOB || place.kind == PLACE_SAVED)
         return false;
-    const uint16_t service = place.kind == PLACE_KEY ? plan->stores[plan->registers[place.index].store].service
+    const uint16_t service = place_is_in_store(place) ? plan->stores[plan->registers[place.index].store].service
                                                      : plan->tables[place.index].service;
     const uint16_t set = set_of_service(plan, service);
     if (set != NONE16)

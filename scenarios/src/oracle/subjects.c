@@ -1,11 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * subjects.c - numbers the keys, columns, tables, queues and effects of a case, and finds the write set of each step.
+ * subjects.c - numbers the data and the side effects of a case, and finds the write set of each step.
  *
  * These are the *subjects* of result_part.h. They share one range of numbers, so that their properties are arrays.
  * `struct subjects` has the first number of each kind:
  *
- *     0 .. registers | columns .. | tables .. | queues .. | effects .. | n
+ *     0 .. registers | columns .. | tables .. | queues .. | saved .. | effects .. | n
  *
  * Example: with the key db/total, a table `orders` with two columns, and the effect "mail", subject 0 is db/total,
  * 1 and 2 are the columns, 3 is the rows of `orders`, and 4 is "mail". An insert of both columns writes 3, 1 and 2.
@@ -42,6 +42,13 @@ uint32_t subject_of_place(const struct subjects *subjects, struct result_place p
     case PLACE_KEY: return place.index;
     case PLACE_CELL:
     case PLACE_COUNT: return subject_of_column(subjects, place.index, place.column);
+    case PLACE_SAVED: return subjects->saved + place.index;
+    case PLACE_LINKS:
+        if (place.column == LINKS_OF_KEY)
+            return place.index;
+        if (place.column == LINKS_OF_ROWS)
+            return subjects->tables + place.index;
+        return subject_of_column(subjects, place.index, place.column);
     case PLACE_JOB: {
         const bool is_job_of_table = place.column != 0; /* else `index` is a queue */
         return (is_job_of_table ? subjects->tables : subjects->queues) + place.index;
@@ -73,6 +80,8 @@ name_id subject_owner(const struct subjects *subjects, uint32_t subject)
         return plan->stores[plan->registers[subject].store].name;
     if (is_queue_subject(subjects, subject))
         return plan->queues[subject - subjects->queues].name;
+    if (is_saved_subject(subjects, subject)) /* it has none, and no store or table can have this name */
+        return plan->sim->net_name;
     if (is_effect_subject(subjects, subject))
         return subjects->effect.row[subject - subjects->effects];
     return plan->tables[table_of_subject(subjects, subject)].name;
@@ -87,6 +96,8 @@ void subject_text(const struct subjects *subjects, uint32_t subject, char text[P
         (void)snprintf(text, PLACE_TEXT_BYTES, "%s", names[plan->registers[subject].name]);
     else if (is_column_subject(subjects, subject))
         (void)snprintf(text, PLACE_TEXT_BYTES, "%s.%s", owner, names[plan->columns[subject - subjects->columns].name]);
+    else if (is_saved_subject(subjects, subject))
+        (void)snprintf(text, PLACE_TEXT_BYTES, "my.%s", plan->shared_names[subject - subjects->saved]);
     else if (is_effect_subject(subjects, subject))
         (void)snprintf(text, PLACE_TEXT_BYTES, "effect \"%s\"", owner);
     else
@@ -130,6 +141,13 @@ uint32_t step_target(const struct subjects *subjects, const struct instr *step, 
         if (step_is_script(subjects->p, step)) /* the steps inside it count */
             return NONE32;
         return statement_target(subjects, step, cursor, value);
+    }
+    if (step->op == OP_SAVE) { /* its expression lists the variables */
+        const struct expr_op *variable = &subjects->p->exprs[step->expr + *cursor];
+        if (variable->code == EX_END)
+            return NONE32;
+        ++*cursor;
+        return subjects->saved + variable->arg;
     }
     if (step_writes_register(step)) {
         targets = step_registers(subjects->p, step);
@@ -178,6 +196,8 @@ static void find_user_steps_and_components(struct subjects *subjects)
 static bool holds_data(const struct subjects *subjects, uint32_t subject)
 {
     const uint32_t table = table_of_subject(subjects, subject);
+    if (is_saved_subject(subjects, subject)) /* the rules for leaders and decisions judge the state of a protocol */
+        return subjects->component[subject] & ~components_that_lead_or_decide(subjects->p);
     if (table == NONE32)
         return true;
     if (is_table_subject(subjects, subject))
@@ -248,13 +268,22 @@ static void ignore(struct subjects *subjects, const char *name)
         subjects->ignored_cell[i] |= strcmp(names[plan->cells[i].name], name) == 0;
 }
 
+static void find_saved_entries(struct subjects *subjects)
+{
+    const struct model_plan *plan = subjects->p;
+    for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++)
+        for (uint32_t i = step->expr; step->op == OP_SAVE && plan->exprs[i].code != EX_END; i++)
+            subjects->entries[plan->exprs[i].arg] = (uint8_t)plan->exprs[i].imm;
+}
+
 static void number_subjects(struct arena *arena, struct subjects *subjects)
 {
     const struct model_plan *plan = subjects->p;
     subjects->columns = plan->n_registers;
     subjects->tables = subjects->columns + plan->n_columns;
     subjects->queues = subjects->tables + plan->n_tables;
-    subjects->effects = subjects->queues + plan->n_queues;
+    subjects->saved = subjects->queues + plan->n_queues;
+    subjects->effects = subjects->saved + (plan->saves ? plan->n_shared : 0);
     for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++) {
         const uint32_t next_free = subjects->effects + subjects->effect.n;
         if (step_is(step, HAS_SIDE_EFFECT) && subject_of_effect(subjects, step->text) == next_free)
@@ -280,8 +309,13 @@ void subjects_find(struct arena *arena, const struct compiled *c, struct subject
     subjects->after_failure = arena_alloc(arena, plan->n_code + 1);
     subjects->compensates = arena_alloc(arena, plan->n_code + 1);
     subjects->of_user = arena_alloc(arena, plan->n_code + 1);
+    subjects->source = arena_alloc(arena, (subjects->n + 1) * sizeof *subjects->source);
+    subjects->entries = arena_alloc(arena, plan->n_shared + 1);
     if (arena->failed)
         return;
+    for (uint32_t table = 0; table < plan->n_tables; table++)
+        subjects->keeps_expired |= (uint64_t)table_keeps_expired_rows(plan, &plan->tables[table]) << table;
+    find_saved_entries(subjects);
     find_user_steps_and_components(subjects);
     leave_in_written_data(subjects);
     leave_out_varying(arena, subjects);

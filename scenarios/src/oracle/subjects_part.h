@@ -34,7 +34,13 @@ static inline bool is_table_subject(const struct subjects *all, uint32_t subject
 
 static inline bool is_queue_subject(const struct subjects *all, uint32_t subject)
 {
-    return subject >= all->queues && subject < all->effects;
+    return subject >= all->queues && subject < all->saved;
+}
+
+/* It stands for one `my.` variable on the disks of all nodes. */
+static inline bool is_saved_subject(const struct subjects *all, uint32_t subject)
+{
+    return subject >= all->saved && subject < all->effects;
 }
 
 static inline bool is_effect_subject(const struct subjects *all, uint32_t subject) { return subject >= all->effects; }

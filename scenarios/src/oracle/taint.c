@@ -1,19 +1,20 @@
 /* SPDX-License-Identifier: MIT
  *
- * taint.c - which places hold values that differ between two correct runs: times, tokens, versions, `unique`, `next`.
- * result_part.h defines the words.
+ * taint.c - which places hold values that differ between two correct runs: times, tokens, `unique` and `next`.
+ * result_part.h defines the words, and the *sources* that this file finds.
  *
- * It is a flow-insensitive taint analysis. In `let t = wall` and then `write db/seen t`, the clock taints t, and t
- * taints db/seen. operand_is_tainted() lists the sources.
+ * It is a flow-insensitive taint analysis. In `let t = wall + 1h` and then `write db/ends t`, the source of t is "a
+ * reading plus 1h", and so is that of db/ends.
  *
- * Tainted registers and columns are left out of results. If the keys of a table or side effect are tainted, its entries
- * are counted without their keys. Columns that implement a lease are left out too.
+ * If all values of a place have one source, a result can show that it has such a value (values.c). If they have
+ * several, or are computed from one, the place is left out, because two such values may mean different things: an end of
+ * `now` revokes what an end of `now + 1h` grants. If the keys of a table or side effect vary, its entries are counted
+ * without their keys. Columns that implement a lease are left out too.
  *
- * Too much taint is the dangerous error: harm to a place that is left out shows in no result, and uncompared.c can only
- * report the write as not judged. Too little taint can give a false alarm.
+ * Too much taint leads to a needless question (uncompared.c). Too little can give a false alarm.
  *
  * What must stay true:
- *  1. Taint is only ever added, so the iteration reaches a fixed point.
+ *  1. A source only rises, from SOURCE_PLAIN towards SOURCE_MIXED, so the iteration reaches a fixed point.
  *  2. A condition taints nothing: a place that is written below `if t > deadline:` is still judged.
  */
 #include "model/program/access.h"
@@ -21,109 +22,179 @@
 #include "model/tables/statement.h"
 #include "scenarios/src/oracle/subjects_part.h"
 
+#define GENERATOR_UNIQUE (-1) /* the others are sequences, named by one of their tables */
+
+static const struct source plain = {SOURCE_PLAIN, 0}, token = {SOURCE_TOKEN, 0}, mixed = {SOURCE_MIXED, 0};
+
 struct taint {
     struct subjects *all;
-    uint8_t *subject;               /* by subject: its value is tainted; for a table or effect, its keys */
-    uint8_t *var;                   /* of all programs, and then the `my.` variables */
-    uint8_t field[FIELD_NAMES_MAX]; /* of messages */
+    struct source *var;                   /* of all programs, and then the `my.` variables */
+    struct source field[FIELD_NAMES_MAX]; /* of messages */
+    uint8_t *is_counter;                  /* by subject: a column that counts the grants of a lease */
     bool grew;
     /* The step that is being analysed, and the first variable of its program. */
     const struct instr *step;
     uint32_t first_var;
 };
 
-static void spread(struct taint *t, uint8_t *to, bool tainted)
+static struct source join(struct source a, struct source b)
 {
-    t->grew |= tainted && !*to;
-    *to |= tainted;
+    if (a.kind == SOURCE_PLAIN || (a.kind == b.kind && a.detail == b.detail))
+        return b;
+    if (b.kind == SOURCE_PLAIN)
+        return a;
+    if (source_varies(a) || source_varies(b))
+        return mixed;
+    if (a.kind == SOURCE_DURATION || b.kind == SOURCE_DURATION)
+        return (struct source){SOURCE_DURATION, NS_NEVER};
+    return (struct source){SOURCE_NUMBER, NUMBER_COMPUTED};
 }
 
-static uint8_t *column_taint(const struct taint *t, uint32_t table, uint32_t column)
+static void spread(struct taint *t, struct source *to, struct source from)
 {
-    return &t->subject[subject_of_column(t->all, table, column)];
+    const struct source joined = join(*to, from);
+    t->grew |= joined.kind != to->kind || joined.detail != to->detail;
+    *to = joined;
 }
 
-static bool cell_is_tainted(const struct taint *t, uint32_t cell)
+/* A time that is copied from one place to another may be an old one, and a result could not tell. */
+static struct source read_back(struct source stored) { return stored.kind == SOURCE_STAMP ? mixed : stored; }
+
+static struct source *column_source(const struct taint *t, uint32_t table, uint32_t column)
 {
-    const struct table_plan *tables = t->all->p->tables;
-    uint32_t table = 0;
-    while (cell >= tables[table].first_cell + (uint32_t)tables[table].rows * tables[table].columns)
-        table++;
-    return *column_taint(t, table, (cell - tables[table].first_cell) % tables[table].columns);
+    return &t->all->source[subject_of_column(t->all, table, column)];
 }
 
-static bool is_tainted(const struct taint *t, uint32_t expr);
+static struct source of_column(const struct taint *t, uint32_t table, uint32_t column)
+{
+    const struct table_plan *plan = &t->all->p->tables[table];
+    if (column == plan->token || column == plan->until || t->is_counter[subject_of_column(t->all, table, column)])
+        return token;
+    return read_back(*column_source(t, table, column));
+}
+
+static struct source of_cell(const struct taint *t, uint32_t cell)
+{
+    const struct table_plan *table = &t->all->p->tables[table_of_cell(t->all->p, cell)];
+    return of_column(t, table_of_cell(t->all->p, cell), (cell - table->first_cell) % table->columns);
+}
+
+/* The tables of a server share one sequence, unless they say `own next`. */
+static struct source of_next(const struct model_plan *plan, uint32_t table)
+{
+    uint32_t first = plan->tables[table].own_next ? table : 0;
+    while (first < table && (plan->tables[first].server != plan->tables[table].server || plan->tables[first].own_next))
+        first++;
+    return (struct source){SOURCE_GENERATED, first};
+}
+
+static struct source of_constant(const struct expr_op *op)
+{
+    if (op->tag == TAG_NS)
+        return (struct source){SOURCE_DURATION, op->imm};
+    return op->tag == TAG_INT ? (struct source){SOURCE_NUMBER, 0} : plain;
+}
+
+static bool is_one_duration(struct source source) { return source.kind == SOURCE_DURATION && source.detail != NS_NEVER; }
+
+static struct source of_operator(enum expr_code code, struct source a, struct source b)
+{
+    if (code == EX_ENTRY) /* b is the index */
+        return a;
+    if (code == EX_MIN || code == EX_MAX)
+        return join(a, b);
+    if (code == EX_ADD && b.kind == SOURCE_STAMP && is_one_duration(a))
+        return (struct source){SOURCE_STAMP, (int64_t)((uint64_t)b.detail + (uint64_t)a.detail)};
+    if ((code == EX_ADD || code == EX_SUB) && a.kind == SOURCE_STAMP && is_one_duration(b)) {
+        const uint64_t added = code == EX_ADD ? (uint64_t)b.detail : -(uint64_t)b.detail;
+        return (struct source){SOURCE_STAMP, (int64_t)((uint64_t)a.detail + added)};
+    }
+    if (source_varies(a) || source_varies(b))
+        return mixed;
+    return join(join(a, b), (struct source){SOURCE_NUMBER, NUMBER_COMPUTED});
+}
+
+static struct source of_expr(const struct taint *t, uint32_t expr);
 
 /* NOLINTBEGIN(misc-no-recursion): a capture has no captures of its own */
-static bool operand_is_tainted(const struct taint *t, const struct expr_op *op)
+static struct source of_operand(const struct taint *t, const struct expr_op *op)
 {
     const struct model_plan *plan = t->all->p;
     switch (op->code) {
+    case EX_CONST: return of_constant(op);
     case EX_CLOCK:
-    case EX_NOW:
-    case EX_UNIQUE:
-    case EX_RANDOM:
+    case EX_NOW: return (struct source){SOURCE_STAMP, 0};
+    case EX_UNIQUE: return (struct source){SOURCE_GENERATED, GENERATOR_UNIQUE};
+    case EX_RANDOM: return mixed;
     case EX_VAR_TOKEN:
-    case EX_VAR_VERSION: return true;
+    case EX_VAR_VERSION: return token;
     case EX_VAR: return t->var[t->first_var + op->arg];
     case EX_SHARED: return t->var[plan->n_vars + op->arg];
-    case EX_COLUMN: return *column_taint(t, t->step->table, op->arg);
-    case EX_CELL_AT: return *column_taint(t, op->arg, (uint32_t)op->imm); /* a cell of a row with a computed key */
-    case EX_CELL: return cell_is_tainted(t, op->arg);
-    case EX_CAPTURE: { /* a value that the client sends with the statement, or the server's `next` number */
+    case EX_COLUMN: return of_column(t, t->step->table, op->arg);
+    case EX_CELL: return of_cell(t, op->arg);
+    case EX_CAPTURE: /* a value that the client sends with the statement, or the server's `next` number */
         ASSERT(t->step->statement != NONE32);
-        const bool is_next_number = op->arg == plan->statements[t->step->statement].next;
-        return is_next_number || is_tainted(t, captured_expr(plan, t->step, op));
-    }
-    default: return false;
+        if (op->arg == plan->statements[t->step->statement].next)
+            return of_next(plan, t->step->table);
+        return of_expr(t, captured_expr(plan, t->step, op));
+    default: return plain;
     }
 }
 
 /* What stands inside a `some`, `no` or `count` is a condition, and taints nothing. */
-static bool is_tainted(const struct taint *t, uint32_t expr)
+static struct source of_expr(const struct taint *t, uint32_t expr)
 {
-    if (expr == NONE32)
-        return false;
-    uint32_t open_scans = 0;
-    for (const struct expr_op *op = &t->all->p->exprs[expr]; op->code != EX_END; op++) {
-        if (op->code == EX_SCAN)
-            open_scans++;
-        else if (op->code == EX_SCAN_END)
-            open_scans--;
-        else if (open_scans == 0 && operand_is_tainted(t, op))
-            return true;
+    struct source stack[EXPR_STACK + 1] = {0};
+    uint32_t n = 0;
+    for (; expr != NONE32 && t->all->p->exprs[expr].code != EX_END; expr++) {
+        if (t->all->p->exprs[expr].code == EX_SCAN)
+            expr += (uint32_t)t->all->p->exprs[expr].imm;
+        const struct expr_op *op = &t->all->p->exprs[expr];
+        if (is_operand(op) || op->code == EX_SCAN_END) {
+            stack[n++] = of_operand(t, op);
+        } else if (is_unary(op)) {
+            ASSERT(n > 0);
+            if (op->code == EX_CELL_AT) /* a cell of a row with a computed key */
+                stack[n - 1] = of_column(t, op->arg, (uint32_t)op->imm);
+            else if (op->code != EX_VALUE)
+                stack[n - 1] = of_operator(op->code, stack[n - 1], plain);
+        } else {
+            ASSERT(n > 1);
+            n--;
+            stack[n - 1] = of_operator(op->code, stack[n - 1], stack[n]);
+        }
     }
-    return false;
+    return stack[0];
 }
 /* NOLINTEND(misc-no-recursion) */
 
-static bool inserted_key_is_tainted(const struct taint *t, const struct instr *insert)
+static struct source of_inserted_key(const struct taint *t, const struct instr *insert)
 {
     const uint32_t key = t->all->p->statements[insert->statement].key;
     if (key != NONE32)
-        return is_tainted(t, key);
+        return of_expr(t, key);
     const bool names_its_row = insert->row != NONE16 || insert->job_var != NONE16;
-    return !names_its_row;
+    return names_its_row ? plain : of_next(t->all->p, insert->table);
 }
 
 static void taint_statement(struct taint *t, const struct instr *step)
 {
     const struct model_plan *plan = t->all->p;
     const struct statement_plan *statement = &plan->statements[step->statement];
-    uint8_t *keys = &t->subject[t->all->tables + step->table];
+    struct source *keys = &t->all->source[t->all->tables + step->table];
     if (step->op == OP_INSERT)
-        spread(t, keys, inserted_key_is_tainted(t, step));
+        spread(t, keys, of_inserted_key(t, step));
     for (uint32_t i = statement->sets.first; i < statement->sets.first + statement->sets.n; i++)
-        spread(t, column_taint(t, step->table, plan->sets[i].column), is_tainted(t, plan->sets[i].expr));
+        spread(t, column_source(t, step->table, plan->sets[i].column), of_expr(t, plan->sets[i].expr));
     if (step->var == NONE16)
         return;
 
     /* The answer is one value, or the key of a row. The columns of that row are in the next variables. */
-    uint8_t *answer = &t->var[t->first_var + step->var];
-    spread(t, answer, statement->value != NONE32 ? is_tainted(t, statement->value) : *keys);
+    struct source *answer = &t->var[t->first_var + step->var];
+    spread(t, answer, statement->value != NONE32 ? of_expr(t, statement->value) : *keys);
     if (step_gives_row(plan, step))
         for (uint32_t i = 0; i < plan->tables[step->table].columns; i++)
-            spread(t, answer + 1 + i, *column_taint(t, step->table, i));
+            spread(t, answer + 1 + i, of_column(t, step->table, i));
 }
 
 static void taint_registers(struct taint *t, const struct instr *step)
@@ -131,9 +202,9 @@ static void taint_registers(struct taint *t, const struct instr *step)
     const struct ids registers = step_registers(t->all->p, step);
     for (uint32_t reg = registers.first; reg < registers.first + registers.n; reg++)
         if (step_is(step, WRITES_DATA))
-            spread(t, &t->subject[reg], is_tainted(t, step->expr));
+            spread(t, &t->all->source[reg], of_expr(t, step->expr));
         else if (step->var != NONE16)
-            spread(t, &t->var[t->first_var + step->var], t->subject[reg]);
+            spread(t, &t->var[t->first_var + step->var], read_back(t->all->source[reg]));
 }
 
 /* For any other step. It sets `set.n` variables in a row: its answer, and then the fields of that answer. */
@@ -142,14 +213,16 @@ static void taint_variables(struct taint *t, const struct instr *step)
     const struct var_span set = step_sets(t->all->p, step);
     if (set.n == 0)
         return;
-    uint8_t *var = &t->var[(set.shared ? t->all->p->n_vars : t->first_var) + set.first];
+    struct source *var = &t->var[(set.shared ? t->all->p->n_vars : t->first_var) + set.first];
     if (step_is(step, COMPUTES))
-        spread(t, var, is_tainted(t, step->expr));
-    else if (op_of(step)->var == VAR_OPAQUE) /* the number of a session or a grant; a job has a name of its own */
-        spread(t, var, step_is(step, IS_REQUEST) && !step_is(step, CHANGES_QUEUE));
+        spread(t, var, of_expr(t, step->expr));
+    else if (op_of(step)->var == VAR_OPAQUE && step_is(step, IS_REQUEST) && !step_is(step, CHANGES_QUEUE))
+        spread(t, var, token); /* the number of a session or a grant; a job has a name of its own */
+    if (op_of(step)->var == VAR_ENTRY && set.shared && t->all->p->saves && source_varies(of_expr(t, step->name_expr)))
+        spread(t, &t->all->source[t->all->saved + set.first], mixed);
     if (op_of(step)->var == VAR_STATUS) /* the fields of a replica's status, as `ping` gets them */
         for (uint32_t i = 1; i < set.n; i++)
-            spread(t, var + i, true);
+            spread(t, var + i, mixed);
     if (op_of(step)->var == VAR_MESSAGE)
         for (uint32_t i = MESSAGE_FIRST_FIELD; i < set.n; i++)
             spread(t, var + i, t->field[i - MESSAGE_FIRST_FIELD]);
@@ -163,11 +236,14 @@ static void taint_step(struct taint *t, const struct instr *step)
     } else if (step_is(step, ON_REGISTER)) {
         taint_registers(t, step);
     } else if (step_is(step, HAS_SIDE_EFFECT)) {
-        spread(t, &t->subject[subject_of_effect(t->all, step->text)], is_tainted(t, step->expr));
+        spread(t, &t->all->source[subject_of_effect(t->all, step->text)], of_expr(t, step->expr));
     } else if (step->op == OP_SEND) {
         const struct send_plan *send = &t->all->p->sends[instr_send(step)];
         for (uint32_t i = 0; i < send->n; i++)
-            spread(t, &t->field[send->field[i].number], is_tainted(t, send->field[i].expr));
+            spread(t, &t->field[send->field[i].number], of_expr(t, send->field[i].expr));
+    } else if (step->op == OP_SAVE) {
+        for (struct written written = {0}; next_written(t->all, step, &written);)
+            spread(t, &t->all->source[written.subject], t->var[t->all->p->n_vars + written.subject - t->all->saved]);
     } else {
         taint_variables(t, step);
     }
@@ -193,7 +269,7 @@ static void spread_to_fixed_point(struct taint *t)
 static bool is_deadline(const struct taint *t, uint32_t table, uint32_t column)
 {
     const struct model_plan *plan = t->all->p;
-    if (!*column_taint(t, table, column))
+    if (column != plan->tables[table].until && !source_varies(*column_source(t, table, column)))
         return false;
     for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++) {
         if (step->statement == NONE32 || step->table != table)
@@ -231,7 +307,7 @@ static bool takes_lease(const struct taint *t, const struct instr *step)
     return table->kind != TABLE_PLAIN && statement_claims(plan, step);
 }
 
-/* Leaves out the deadline, an owner that is set to `me`, and a counter of grants or attempts. Such a counter is a
+/* Leaves out the deadline, an owner that is `me` or `unique`, and a counter of grants or attempts. Such a counter is a
  * token, so it is a further source of taint. */
 static void leave_out_lease_columns(struct taint *t, const struct instr *step)
 {
@@ -245,10 +321,13 @@ static void leave_out_lease_columns(struct taint *t, const struct instr *step)
             continue;
         const uint32_t subject = subject_of_column(t->all, step->table, column);
         const bool is_counter = is_increment(plan, expr, column);
-        const bool is_of_lease = is_counter || is_me(plan, step, expr) || is_deadline(t, step->table, column);
+        const bool is_owner = is_me(plan, step, expr) || (column_source(t, step->table, column)->kind == SOURCE_GENERATED &&
+                                                           column_source(t, step->table, column)->detail == GENERATOR_UNIQUE);
+        const bool is_of_lease = is_counter || is_owner || is_deadline(t, step->table, column);
         if (is_of_lease && t->all->left_out[subject] == LEFT_IN)
             t->all->left_out[subject] = LEFT_LEASE;
-        t->subject[subject] |= is_counter;
+        if (is_counter)
+            t->is_counter[subject] = true;
     }
 }
 
@@ -259,50 +338,85 @@ static void leave_out_lock_rows(struct subjects *subjects, uint32_t table)
     for (uint32_t column = 0; column < subjects->p->tables[table].columns; column++) {
         const uint8_t left_out = subjects->left_out[subject_of_column(subjects, table, column)];
         has_lease |= left_out == LEFT_LEASE;
-        has_data |= left_out == LEFT_IN;
+        has_data |= left_out == LEFT_IN && !source_varies(subjects->source[subject_of_column(subjects, table, column)]);
     }
-    if (has_lease && !has_data && subjects->left_out[subjects->tables + table] == LEFT_IN)
-        subjects->left_out[subjects->tables + table] = LEFT_LEASE;
+    if (!has_lease || has_data || subjects->left_out[subjects->tables + table] != LEFT_IN)
+        return;
+    subjects->left_out[subjects->tables + table] = LEFT_LEASE;
+    for (uint32_t column = 0; column < subjects->p->tables[table].columns; column++)
+        if (subjects->left_out[subject_of_column(subjects, table, column)] == LEFT_IN)
+            subjects->left_out[subject_of_column(subjects, table, column)] = LEFT_LEASE;
 }
 
 /* --- what follows for the comparison ----------------------------------------------------------------------- */
 
-static void note_tainted(struct subjects *subjects, uint32_t subject)
+/* Whether the programs use the value that a register or column holds. */
+static bool is_read_back(const struct subjects *subjects, uint32_t subject)
 {
-    const bool is_column = is_column_subject(subjects, subject);
-    if (!is_column && !is_register_subject(subjects, subject)) {
+    if (is_column_subject(subjects, subject))
+        return subjects->flow->columns[subject - subjects->columns] & SORT_READ;
+    const bool *is_read = subjects->p->usage.is_read;
+    return is_register_subject(subjects, subject) && is_read != NULL && is_read[subject];
+}
+
+/* Whether a result only has to say that the column has a new time, however that was computed. The time of a claim, such
+ * as `last` in `set last now where last + 1h < now`, records that the work of a period is done. */
+static bool is_declared_time(const struct subjects *subjects, uint32_t subject)
+{
+    if (!is_column_subject(subjects, subject))
+        return false;
+    const struct table_plan *table = &subjects->p->tables[table_of_subject(subjects, subject)];
+    const bool is_expiry = column_of_subject(subjects, subject) + 1 == table->expiry;
+    return is_expiry || subjects->p->columns[subject - subjects->columns].is_claim_time;
+}
+
+static void note_varying(struct subjects *subjects, uint32_t subject)
+{
+    const enum source_kind kind = subjects->source[subject].kind;
+    if (is_table_subject(subjects, subject) || is_effect_subject(subjects, subject))
         subjects->traits[subject] |= TRAIT_KEYS_VARY;
+    else if (subjects->left_out[subject] != LEFT_IN || is_declared_time(subjects, subject))
         return;
-    }
-    /* The time of a claim, such as `last` in `set last now where last + 1h < now`, records that the work of a period is
-     * done. So it is still compared, but only by whether it has changed (RESULT_NEW_TIME). */
-    const bool is_claim_time = is_column && subjects->p->columns[subject - subjects->columns].is_claim_time;
-    if (subjects->left_out[subject] == LEFT_IN && !is_claim_time)
+    else if (kind == SOURCE_MIXED)
         subjects->left_out[subject] = LEFT_VARIES;
+    else if (kind == SOURCE_TOKEN && is_read_back(subjects, subject))
+        subjects->left_out[subject] = LEFT_FENCE;
+}
+
+static void find_sources(struct taint *t)
+{
+    memset(t->all->source, 0, t->all->n * sizeof *t->all->source);
+    memset(t->var, 0, (t->all->p->n_vars + t->all->p->n_shared) * sizeof *t->var);
+    memset(t->field, 0, sizeof t->field);
+    spread_to_fixed_point(t);
 }
 
 void leave_out_varying(struct arena *arena, struct subjects *subjects)
 {
     const struct model_plan *plan = subjects->p;
     struct taint t = {.all = subjects};
-    t.subject = arena_alloc(arena, subjects->n + 1);
-    t.var = arena_alloc(arena, plan->n_vars + plan->n_shared + 1);
+    t.is_counter = arena_alloc(arena, subjects->n + 1);
+    t.var = arena_alloc(arena, (plan->n_vars + plan->n_shared + 1) * sizeof *t.var);
     if (arena->failed)
         return;
-    for (uint32_t table = 0; table < plan->n_tables; table++)
-        if (plan->tables[table].token != NONE16)
-            *column_taint(&t, table, plan->tables[table].token) = true;
-    spread_to_fixed_point(&t);
+    find_sources(&t);
 
-    /* A lease is known by its tainted deadline, and its counter then taints more. */
+    /* A lease is known by its deadline. Its counter is a token, so the analysis begins again. */
     for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++)
         if (step_writes_rows(step) && takes_lease(&t, step))
             leave_out_lease_columns(&t, step);
-    spread_to_fixed_point(&t);
+    find_sources(&t);
 
-    for (uint32_t subject = 0; subject < subjects->n; subject++)
-        if (t.subject[subject])
-            note_tainted(subjects, subject);
+    bool has_links = false;
+    for (uint32_t subject = 0; subject < subjects->n; subject++) {
+        if (t.is_counter[subject])
+            subjects->source[subject] = token;
+        if (source_varies(subjects->source[subject]))
+            note_varying(subjects, subject);
+        has_links |= subjects->source[subject].kind == SOURCE_GENERATED;
+    }
+    if (has_links)
+        subjects->links = arena_alloc(arena, result_capacity(subjects) * sizeof *subjects->links);
     for (uint32_t table = 0; table < plan->n_tables; table++)
         leave_out_lock_rows(subjects, table);
 }

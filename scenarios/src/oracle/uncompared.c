@@ -6,8 +6,8 @@
  * that the step changes is part of the result. The rules for locks and jobs judge the steps of a lock or queue. For any
  * other step, only a rule or a requirement of the file can.
  *
- * Example: `write db/seen wall` stores a time, so db/seen is left out, and no result shows that the write was lost.
- * result_uncompared() reports such a step. A *grant* here is the holding of a lock or job, with the columns that record
+ * Example: `set paid max(paid, now) + 1h` computes with a time, so `paid` is left out, and no result shows that the hour
+ * was added twice. result_uncompared() reports such a step. A *grant* here is the holding of a lock or job, with the columns that record
  * it. A *requirement* is a condition that the file states. *Peers* are nodes that need each other to make progress, and
  * so have no serial runs to compare with. result_part.h defines the other words.
  *
@@ -15,7 +15,8 @@
  * report at worst leads to a question (fuzz/check/answer/unjudged.c).
  *
  * What must stay true:
- *  1. A write is reported unless is_compared() or needs_no_judge() has a reason. A new exception belongs there.
+ *  1. A write is reported unless is_compared() or needs_no_judge() has a reason. Only what the file declares as
+ *     the state of a lock or job needs no judge. A guess is no reason.
  *  2. This is static analysis: it plays no run, and changes nothing in the oracle.
  */
 #include "model/program/access.h"
@@ -30,53 +31,22 @@ static bool has_requirement(const struct subjects *subjects, uint32_t subject)
     return subjects->traits[subject] & TRAIT_STATED;
 }
 
-/* Whether the subject would be compared, but is in rows that the server deletes at some time. No result has those. */
+static bool is_counter(const struct subjects *subjects, uint32_t column_subject)
+{
+    const struct source source = subjects->source[column_subject];
+    const bool is_read_back = subjects->flow->columns[column_subject - subjects->columns] & SORT_READ;
+    return source.kind == SOURCE_NUMBER && source.detail == NUMBER_COMPUTED && is_read_back;
+}
+
+/* A counter in a row that expires begins again at a moment that only the timing decides. */
 bool subject_expires(const struct subjects *subjects, uint32_t subject)
 {
     const uint32_t table = table_of_subject(subjects, subject);
-    if (table == NONE32 || subjects->p->tables[table].expiry == 0)
+    if (table == NONE32 || subjects->p->tables[table].expiry == 0 || subjects->left_out[subject] != LEFT_IN)
         return false;
-    const bool is_open_jobs = is_table_subject(subjects, subject) && subjects->p->tables[table].kind == TABLE_QUEUE;
-    return subjects->left_out[subject] == LEFT_IN && !is_open_jobs;
-}
-
-/* Whether the column accumulates, as in `set paid max(paid, now) + 1h`. Then each write matters, whoever reads it. */
-static bool adds_to_itself(const struct subjects *subjects, uint32_t subject)
-{
-    const struct model_plan *plan = subjects->p;
-    const uint32_t table = table_of_subject(subjects, subject), column = column_of_subject(subjects, subject);
-    for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++) {
-        if (step->table != table || step_is_from_protocol(step))
-            continue;
-        const uint32_t value = statement_sets(plan, step, column);
-        if (expr_reads_column(plan, value, column) && expr_adds(plan, value))
-            return true;
-    }
-    return false;
-}
-
-/* The bits of enum sort, for a subject that is a column. SORT_READ: its value is used somewhere. SORT_READING: it may
- * hold the reading of a clock. */
-static uint8_t sort_of_column(const struct result_judge *j, uint32_t subject)
-{
-    return j->flow->columns[subject - j->subjects.columns];
-}
-
-/* Whether the column is internal state that the programs read back: a time, a token, an expiring value, or a peer's own
- * data. Such a column matters only by what the programs do with it. */
-static bool is_state_of_protocol(const struct result_judge *j, uint32_t subject)
-{
-    const struct subjects *subjects = &j->subjects;
-    if (!is_column_subject(subjects, subject))
-        return false;
-    const bool is_read_back = sort_of_column(j, subject) & SORT_READ;
-    if (!is_read_back || has_requirement(subjects, subject))
-        return false;
-    const bool is_of_peers = subjects->component[subject] & j->of_peers;
-    if (is_of_peers && table_is_at_node(subjects->p, table_of_subject(subjects, subject)))
-        return true;
-    const bool is_temporary = subjects->left_out[subject] == LEFT_VARIES || subject_expires(subjects, subject);
-    return is_temporary && !adds_to_itself(subjects, subject);
+    if (subjects->keeps_expired >> table & 1)
+        return is_column_subject(subjects, subject) && is_counter(subjects, subject);
+    return !is_table_subject(subjects, subject) || subjects->p->tables[table].kind != TABLE_QUEUE;
 }
 
 /* Whether the subject is a table with `as lock` or `as queue`. */
@@ -93,66 +63,63 @@ static bool belongs_to_grant(const struct subjects *subjects, uint32_t subject)
            is_lock_or_queue_table(subjects, subject);
 }
 
-/* Whether the programs use the rows of this table as markers: one reads them, or several insert them. Otherwise the
- * rows are there for somebody outside the file, and a missed `delete` matters. */
-static bool rows_are_markers(const struct model_plan *plan, uint32_t table)
+static bool is_in_plain_table(const struct subjects *subjects, uint32_t subject)
 {
-    uint32_t inserts = 0;
-    for (uint32_t client = 0; client < plan->n_clients; client++) {
-        const struct ids code = program_code(plan, client);
-        for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
-            const struct instr *step = &plan->code[pc];
-            if (!step_is(step, ON_ROW) || step->table != table)
-                continue;
-            if (step->op == OP_GET)
-                return true;
-            inserts += step->op == OP_INSERT;
-        }
-    }
-    return inserts > 1 || plan->tables[table].kind != TABLE_PLAIN;
-}
-
-/* Whether the column is a part of a lease other than its deadline: its owner, or a counter. */
-static bool is_lease_owner_or_counter(const struct result_judge *j, uint32_t subject)
-{
-    return j->subjects.left_out[subject] == LEFT_LEASE && !(sort_of_column(j, subject) & SORT_READING);
-}
-
-static bool lease_has_owner(const struct result_judge *j, uint32_t table)
-{
-    for (uint32_t column = 0; column < j->c->model.tables[table].columns; column++) {
-        const uint32_t subject = subject_of_column(&j->subjects, table, column);
-        if (is_lease_owner_or_counter(j, subject) && !adds_to_itself(&j->subjects, subject))
-            return true;
-    }
-    return false;
-}
-
-/* Whether some statement has the column in its `where`, or reads anything of its table into a variable. */
-static bool column_may_be_used(const struct model_plan *plan, uint32_t table, uint32_t column)
-{
-    for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++) {
-        if (!step_is(step, ON_ROW) || step->table != table)
-            continue;
-        if (step->var != NONE16 || expr_reads_column(plan, plan->statements[step->statement].where, column))
-            return true;
-    }
-    return false;
-}
-
-/* A counter that grows beside a deadline is left out as a part of a lease (taint.c). But if that lease has no owner,
- * and no step uses the counter, it may be data, such as the number of orders that were billed. */
-static bool lease_counter_may_be_data(const struct result_judge *j, uint32_t subject)
-{
-    const struct subjects *subjects = &j->subjects;
-    if (!is_column_subject(subjects, subject) || !is_lease_owner_or_counter(j, subject))
-        return false;
-    if (subjects->ignored[subject] || has_requirement(subjects, subject))
-        return false;
     const uint32_t table = table_of_subject(subjects, subject);
-    if (subjects->p->tables[table].kind != TABLE_PLAIN || lease_has_owner(j, table))
+    return table != NONE32 && subjects->p->tables[table].kind == TABLE_PLAIN;
+}
+
+/* It only looks like a part of a lease: the file has not declared its table as a lock or queue. */
+static bool is_guessed_lease(const struct subjects *subjects, uint32_t subject)
+{
+    return subjects->left_out[subject] == LEFT_LEASE && is_in_plain_table(subjects, subject);
+}
+
+/* One `ignore` line confirms the whole lease. */
+static bool lease_is_confirmed(const struct subjects *subjects, uint32_t table)
+{
+    for (uint32_t column = 0; column < subjects->p->tables[table].columns; column++) {
+        const uint32_t subject = subject_of_column(subjects, table, column);
+        if (subjects->ignored[subject] && source_varies(subjects->source[subject]))
+            return true;
+    }
+    return false;
+}
+
+/* A note steers its grant if a `where` of that table tests it, as with a limit on attempts. What an insert gives a job
+ * is its input, and the result shows what the workers have made of it. */
+static bool note_serves_grant(const struct subjects *subjects, uint32_t subject)
+{
+    const struct model_plan *plan = subjects->p;
+    const uint32_t table = table_of_subject(subjects, subject), column = column_of_subject(subjects, subject);
+    bool is_updated = false;
+    for (const struct instr *step = plan->code; step < plan->code + plan->n_code; step++) {
+        if (!step_is(step, ON_ROW) || step->table != table || step_is_script(plan, step))
+            continue;
+        const struct statement_plan *statement = &plan->statements[step->statement];
+        if (expr_reads_column(plan, statement->where, column) || statement->by == column)
+            return true;
+        is_updated |= step->op == OP_UPDATE && statement_sets(plan, step, column) != NONE32;
+    }
+    return !is_updated && subjects->flow->columns[subject - subjects->columns] & SORT_READ;
+}
+
+/* Whether the rows of this table are counted without their keys, and those keys may link them to another table. */
+static bool has_unknown_keys(const struct subjects *subjects, uint32_t subject)
+{
+    const struct source keys = subjects->source[subject];
+    return source_varies(keys) && keys.kind != SOURCE_GENERATED && subjects->left_out[subject] == LEFT_IN &&
+           is_in_plain_table(subjects, subject);
+}
+
+static bool keys_may_link_tables(const struct subjects *subjects, uint32_t subject)
+{
+    if (!is_table_subject(subjects, subject) || !has_unknown_keys(subjects, subject))
         return false;
-    return !column_may_be_used(subjects->p, table, column_of_subject(subjects, subject));
+    for (uint32_t earlier = subjects->tables; earlier < subject; earlier++)
+        if (has_unknown_keys(subjects, earlier))
+            return true;
+    return false;
 }
 
 /* --- whether a write is judged ------------------------------------------------------------------------------- */
@@ -180,9 +147,21 @@ static bool is_compared(const struct result_judge *j, const struct instr *step, 
 {
     const struct subjects *subjects = &j->subjects;
     const bool is_of_peers = subjects->component[subject] & j->of_peers;
-    if (subjects->left_out[subject] != LEFT_IN || is_of_peers || subject_expires(subjects, subject))
+    if (subjects->left_out[subject] != LEFT_IN || is_of_peers || subject_expires(subjects, subject) ||
+        keys_may_link_tables(subjects, subject))
         return false;
     return !is_lock_or_queue_table(subjects, subject) || is_step_of_grant(subjects, step);
+}
+
+/* A table at a node of a protocol with `lead` or `decide` is like a saved variable: the rules judge what comes of it. */
+static bool is_state_of_protocol(const struct result_judge *j, uint32_t subject)
+{
+    const struct subjects *subjects = &j->subjects;
+    const uint32_t table = table_of_subject(subjects, subject);
+    const uint64_t protocols = j->of_peers & components_that_lead_or_decide(subjects->p);
+    if (!is_column_subject(subjects, subject) || !(subjects->component[subject] & protocols))
+        return false;
+    return table_is_at_node(subjects->p, table) && j->flow->columns[subject - subjects->columns] & SORT_READ;
 }
 
 /* Whether a write that is not compared is still not worth a report. */
@@ -191,15 +170,18 @@ static bool needs_no_judge(const struct result_judge *j, const struct instr *ste
     const struct subjects *subjects = &j->subjects;
     if (subjects->ignored[subject] || is_queue_subject(subjects, subject))
         return true;
-    const bool expires = subject_expires(subjects, subject);
-    if (expires && subjects->read_midway[subject]) /* a requirement reads it during the run, while it is there */
+    if (subjects->left_out[subject] == LEFT_FENCE)
         return true;
-    if (expires && is_table_subject(subjects, subject)) {
-        const bool is_delete_of_user = step->op == OP_ERASE && !step_is_from_protocol(step);
-        return !is_delete_of_user || rows_are_markers(subjects->p, step->table);
-    }
+    if (subject_expires(subjects, subject) && subjects->read_midway[subject]) /* a requirement reads it while it is there */
+        return true;
+    if (is_guessed_lease(subjects, subject))
+        return is_table_subject(subjects, subject) || lease_is_confirmed(subjects, table_of_subject(subjects, subject));
+    if (is_saved_subject(subjects, subject))
+        return subjects->left_out[subject] == LEFT_UNWRITTEN || has_requirement(subjects, subject);
     if (!belongs_to_grant(subjects, subject))
         return is_state_of_protocol(j, subject);
+    if (step->op != OP_ERASE && subject_notes_grant(subjects, subject) && !note_serves_grant(subjects, subject))
+        return false;
     /* A report names an update by a column, and an insert or delete by its table. */
     const bool names_step = step->op == OP_UPDATE ? is_column_subject(subjects, subject)
                                                   : is_table_subject(subjects, subject);
@@ -214,8 +196,8 @@ static bool is_idempotent(const struct subjects *subjects, const struct instr *s
     const uint32_t subject = written.subject;
     if (is_table_subject(subjects, subject))
         return step->op != OP_INSERT || !(subjects->traits[subject] & TRAIT_KEYS_VARY);
-    if (subjects->left_out[subject] == LEFT_VARIES) /* a sum such as `now + 1h` is no increment */
-        return !is_column_subject(subjects, subject) || !adds_to_itself(subjects, subject);
+    if (subjects->left_out[subject] == LEFT_VARIES) /* it may be computed from its own old value */
+        return false;
     return !expr_adds(subjects->p, written.expr);
 }
 
@@ -236,6 +218,8 @@ static bool may_repeat(const struct result_judge *j, const struct instr *step, s
 {
     const struct subjects *subjects = &j->subjects;
     const enum left_out why = (enum left_out)subjects->left_out[written.subject];
+    if (is_guessed_lease(subjects, written.subject))
+        return false;
     if (belongs_to_grant(subjects, written.subject))
         return !has_requirement(subjects, written.subject);
     if (why == LEFT_IN)
@@ -255,6 +239,12 @@ static enum uncompared_kind kind_of(const struct subjects *subjects, uint32_t su
 {
     if (subject_expires(subjects, subject))
         return UNCOMPARED_EXPIRES;
+    if (keys_may_link_tables(subjects, subject))
+        return UNCOMPARED_KEYS;
+    if (is_guessed_lease(subjects, subject))
+        return UNCOMPARED_LEASE;
+    if (subject_notes_grant(subjects, subject))
+        return UNCOMPARED_NOTE;
     return belongs_to_grant(subjects, subject) ? UNCOMPARED_IN_GRANT : UNCOMPARED_STEP;
 }
 
@@ -267,25 +257,29 @@ bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompa
     if (ignores_results(j) || !subjects->of_user[pc])
         return false;
 
-    for (struct written written = {0}; next_written(subjects, step, &written);)
-        if (expr_adds(subjects->p, written.expr) && lease_counter_may_be_data(j, written.subject)) {
-            *out = (struct uncompared){.subject = written.subject, .may_repeat = true, .kind = UNCOMPARED_STEP};
-            return true;
-        }
-
-    /* One compared subject is enough to judge the step. Without any, the first that needs a judge is reported. */
+    bool is_partly_compared = false;
     for (struct written written = {0}; next_written(subjects, step, &written);) {
         if (!step_can_write(subjects->p, pc, written.subject)) /* `[me]`, for example, cannot name every key */
             continue;
-        if (is_compared(j, step, written.subject))
+        const bool is_judged = is_compared(j, step, written.subject);
+        if (is_judged && step->op == OP_ERASE) /* the columns go with the row */
             return false;
-        if (out->subject == NONE32 && !needs_no_judge(j, step, written.subject))
+        is_partly_compared |= is_judged;
+        if (is_judged || needs_no_judge(j, step, written.subject))
+            continue;
+        /* A question about a lease names its deadline. */
+        const bool is_deadline = is_guessed_lease(subjects, written.subject) &&
+                                 subjects->source[written.subject].kind != SOURCE_TOKEN &&
+                                 source_varies(subjects->source[written.subject]);
+        if (out->subject == NONE32 || (is_deadline && out->kind == UNCOMPARED_LEASE))
             *out = (struct uncompared){.subject = written.subject,
                                        .may_be_missing = true,
                                        .one_may_be_missing = true,
                                        .may_repeat = may_repeat(j, step, written),
                                        .kind = kind_of(subjects, written.subject)};
     }
+    /* A requirement that misses the step may only miss its other columns. */
+    out->needs_own_requirement = is_partly_compared && out->subject != NONE32 && !has_requirement(subjects, out->subject);
     return out->subject != NONE32;
 }
 
@@ -337,11 +331,12 @@ enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject)
     const bool is_lease_column = subjects->left_out[subject] == LEFT_LEASE && is_column_subject(subjects, subject);
     if (subjects->ignored[subject])
         return UNSEEN_NONE;
-    if (is_lease_column || subject_notes_grant(subjects, subject))
+    if (is_lease_column ? !is_guessed_lease(subjects, subject) || !lease_is_confirmed(subjects, table_of_subject(subjects, subject))
+                        : subject_notes_grant(subjects, subject))
         return UNSEEN_NOTE;
     if (is_reported_as_expiring(subjects, subject))
         return UNSEEN_EXPIRES;
-    if (subjects->left_out[subject] == LEFT_VARIES && !is_state_of_protocol(j, subject))
+    if (subjects->left_out[subject] == LEFT_VARIES)
         return UNSEEN_VARIES;
     if (subject_has_several_job_ends(subjects, subject))
         return UNSEEN_JOB_END;

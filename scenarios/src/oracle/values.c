@@ -15,6 +15,9 @@
  *  2. A name is stored as a text.
  *  3. Where keys differ from run to run, rows, values and side effects are counted without their keys. Counts cannot
  *     tell (alice, 10) and (bob, 20) from (alice, 20) and (bob, 10), so PLACE_ROW_CONTENTS does that.
+ *  4. A time, token or generated value that a step has written is stored as a placeholder. PLACE_LINKS tells which
+ *     places share a generated value.
+ *  5. A row that has expired since the last write to its table counts as if it were still there.
  */
 #include "scenarios/src/oracle/result_part.h"
 
@@ -94,28 +97,66 @@ static bool is_row_that_varies(const struct subjects *subjects, struct value key
     return false;
 }
 
-static void read_effects(const struct subjects *subjects, struct sim *sim, struct result *result)
+/* A result that is being read. */
+struct reading {
+    const struct subjects *subjects;
+    struct sim *sim;
+    struct result *result;
+    uint32_t n_links; /* in subjects->links */
+};
+
+static void add_link(struct reading *r, uint32_t subject, struct value value, struct link link)
 {
+    const struct source source = r->subjects->source[subject];
+    if (source.kind != SOURCE_GENERATED || value.tag != TAG_INT || !(r->subjects->component[subject] & ~r->subjects->hidden))
+        return;
+    link.value = value.v;
+    link.generator = source.detail;
+    link.hash = hash_step(link.hash, subject);
+    r->subjects->links[r->n_links++] = link;
+}
+
+/* `initial` is what the place held before any step wrote it. */
+static struct value with_placeholder(struct source source, struct value value, struct value initial)
+{
+    const bool is_initial = value.tag == initial.tag && value.v == initial.v;
+    if (!source_varies(source) || is_initial || (value.tag != TAG_INT && value.tag != TAG_NS))
+        return value;
+    if (value.tag == TAG_NS && source.kind != SOURCE_TOKEN)
+        return RESULT_NEW_TIME;
+    return source.kind == SOURCE_GENERATED ? RESULT_GENERATED : RESULT_NEW_TOKEN;
+}
+
+static void read_effects(struct reading *r)
+{
+    const struct subjects *subjects = r->subjects;
     struct effect_count effect;
-    for (uint32_t i = 0; (effect = query_effect(sim, i)).count > 0; i++) {
+    for (uint32_t i = 0; (effect = query_effect(r->sim, i)).count > 0; i++) {
         const uint32_t subject = subject_of_effect(subjects, effect.name);
         if (subject == subjects->n || subjects->left_out[subject] != LEFT_IN)
             continue;
+        add_link(r, subject, effect.key, (struct link){.place.kind = PLACE_EFFECT, .row = NONE32});
         if (subjects->traits[subject] & TRAIT_KEYS_VARY || is_row_that_varies(subjects, effect.key))
             effect.key = none;
-        put(result, place_of(PLACE_EFFECT, effect.name, 0, effect.key), (struct value){effect.count, TAG_INT});
+        put(r->result, place_of(PLACE_EFFECT, effect.name, 0, effect.key), (struct value){effect.count, TAG_INT});
     }
 }
 
-/* The time of a claim differs from run to run, so a result says only whether there was one. */
-static struct value read_cell(const struct model_plan *plan, struct sim *sim, const struct column_plan *column,
-                              uint32_t cell)
+/* Only this range of registers gets entries, but all get links. */
+static void read_registers(struct reading *r, struct ids range)
 {
-    const struct value value = query_cell(sim, cell);
-    if (!column->is_claim_time || value.tag != TAG_NS)
-        return value;
-    const bool is_initial = value.tag == plan->cells[cell].tag && value.v == plan->cells[cell].v;
-    return is_initial ? value : RESULT_NEW_TIME;
+    const struct subjects *subjects = r->subjects;
+    for (uint32_t i = range.first; i < range.first + range.n; i++) {
+        if (subjects->left_out[i] != LEFT_IN)
+            continue;
+        const struct value initial = {subjects->p->registers[i].first, subjects->p->registers[i].first_tag};
+        put(r->result, place_of(PLACE_KEY, i, 0, none),
+            with_placeholder(subjects->source[i], query_register(r->sim, (uint16_t)i), initial));
+    }
+    for (uint32_t i = 0; subjects->links != NULL && i < subjects->p->n_registers; i++)
+        if (subjects->left_out[i] == LEFT_IN)
+            add_link(r, i, query_register(r->sim, (uint16_t)i),
+                     (struct link){.place = place_of(PLACE_LINKS, i, LINKS_OF_KEY, none), .row = NONE32});
 }
 
 static bool row_will_expire(const struct model_plan *plan, struct sim *sim, uint32_t row)
@@ -135,61 +176,111 @@ struct table_hashes {
 static uint64_t cell_hash(uint32_t column, struct value value)
 {
     value = canonical(value);
-    return hash_mix(hash_mix(column * TAGS + value.tag) + (uint64_t)value.v);
+    return hash_mix(hash_mix((uint64_t)column * TAGS + value.tag) + (uint64_t)value.v);
 }
 
-static void read_row(const struct subjects *subjects, struct sim *sim, uint32_t row, struct result *result,
-                     struct table_hashes *hashes)
-{
-    if (subjects->ignored_row[row])
-        return;
-    const struct value key = query_row_key(sim, row);
-    if (key.tag == TAG_NONE) /* the row is not there */
-        return;
-    const struct model_plan *plan = subjects->p;
-    const uint32_t index = plan->rows[row].table;
-    const struct table_plan *table = &plan->tables[index];
-    const bool rows_are_compared = subjects->left_out[subjects->tables + index] == LEFT_IN;
-    const bool keys_vary = subjects->traits[subjects->tables + index] & TRAIT_KEYS_VARY;
+/* A row that is there, or the copy of one that has expired. */
+struct found_row {
+    uint32_t number;
+    struct value key;
+    bool has_expired, is_temporary; /* the second: it has expired, or is going to */
+};
 
-    if (table->kind == TABLE_QUEUE && rows_are_compared && query_is_open(sim, row_resource(plan, row)))
-        put(result, place_of(PLACE_JOB, index, JOB_OF_TABLE, keys_vary ? none : key), one);
-    if (row_will_expire(plan, sim, row))
-        return; /* only the timing decides whether it has expired yet */
-    if (table->kind == TABLE_PLAIN && rows_are_compared) {
-        put(result, place_of(PLACE_ROWS, index, 0, none), one);
-        if (!keys_vary)
-            put(result, place_of(PLACE_ROW, index, 0, key), one);
-    }
+static void read_cells(struct reading *r, struct found_row row, struct table_hashes *hashes)
+{
+    const struct subjects *subjects = r->subjects;
+    const struct model_plan *plan = subjects->p;
+    const uint32_t index = plan->rows[row.number].table, first_link = r->n_links;
+    const struct table_plan *table = &plan->tables[index];
+    const bool keys_vary = subjects->traits[subjects->tables + index] & TRAIT_KEYS_VARY;
     uint64_t of_values = 0;
-    for (uint32_t column = 0, cell = cell_at(plan, row, 0); column < table->columns; column++, cell++) {
-        const uint32_t in_plan = table->first_column + column;
-        if (subjects->left_out[subjects->columns + in_plan] != LEFT_IN || subjects->ignored_cell[cell])
+    for (uint32_t column = 0, cell = cell_at(plan, row.number, 0); column < table->columns; column++, cell++) {
+        const uint32_t subject = subjects->columns + table->first_column + column;
+        if (subjects->left_out[subject] != LEFT_IN || subjects->ignored_cell[cell])
             continue;
-        const struct value value = read_cell(plan, sim, &plan->columns[in_plan], cell);
-        if (!keys_vary) {
-            put(result, place_of(PLACE_CELL, index, column, key), value);
-        } else if (value.tag != TAG_NONE) {
-            put(result, place_of(PLACE_COUNT, index, column, value), one);
+        if (row.is_temporary && subject_expires(subjects, subject))
+            continue;
+        const struct value exact = row.has_expired ? query_expired_cell(r->sim, cell) : query_cell(r->sim, cell);
+        const struct value initial = {plan->cells[cell].v, column + 1 == table->expiry ? TAG_NONE : plan->cells[cell].tag};
+        const struct value value = with_placeholder(subjects->source[subject], exact, initial);
+        if (value.tag == TAG_NONE)
+            continue;
+        if (keys_vary)
+            put(r->result, place_of(PLACE_COUNT, index, column, value), one);
+        else
+            put(r->result, place_of(PLACE_CELL, index, column, row.key), value);
+        if (keys_vary || subjects->links != NULL)
             of_values += cell_hash(column, value);
-        }
+        add_link(r, subject, exact, (struct link){.place = place_of(PLACE_LINKS, index, column, none), .row = row.number});
     }
-    if (of_values != 0) {
-        const uint64_t of_key = plan->rows[row].listed ? row + 1 : 0; /* a row that the file lists keeps its key */
+
+    uint64_t of_key = plan->rows[row.number].listed ? row.number + 1 : 0; /* a row that the file lists keeps its key */
+    if (keys_vary && of_values != 0) {
         hashes->of_values += of_values;
         hashes->of_rows += hash_mix(of_values + of_key);
     }
+    if (subjects->links == NULL)
+        return;
+    if (!keys_vary)
+        of_key = cell_hash(0, row.key);
+    else if (table->kind == TABLE_PLAIN && subjects->left_out[subjects->tables + index] == LEFT_IN)
+        add_link(r, subjects->tables + index, row.key,
+                 (struct link){.place = place_of(PLACE_LINKS, index, LINKS_OF_ROWS, none), .row = row.number});
+    for (uint32_t i = first_link; i < r->n_links; i++)
+        subjects->links[i].hash = hash_step(subjects->links[i].hash, of_values + of_key);
 }
 
-static void read_table(const struct subjects *subjects, struct sim *sim, uint32_t index, struct result *result)
+static void read_row(struct reading *r, uint32_t number, struct table_hashes *hashes)
 {
-    const struct table_plan *table = &subjects->p->tables[index];
+    const struct subjects *subjects = r->subjects;
+    const struct model_plan *plan = subjects->p;
+    const uint32_t index = plan->rows[number].table;
+    const bool keeps_expired = subjects->keeps_expired >> index & 1;
+    struct found_row row = {.number = number, .key = query_row_key(r->sim, number)};
+    if (row.key.tag == TAG_NONE && keeps_expired)
+        row = (struct found_row){number, query_expired_key(r->sim, number), .has_expired = true};
+    if (row.key.tag == TAG_NONE || subjects->ignored_row[number])
+        return;
+    row.is_temporary = row.has_expired || row_will_expire(plan, r->sim, number);
+    const enum table_kind kind = plan->tables[index].kind;
+    const bool rows_are_compared = subjects->left_out[subjects->tables + index] == LEFT_IN;
+    const bool keys_vary = subjects->traits[subjects->tables + index] & TRAIT_KEYS_VARY;
+
+    if (kind == TABLE_QUEUE && rows_are_compared && query_is_open(r->sim, row_resource(plan, number)))
+        put(r->result, place_of(PLACE_JOB, index, JOB_OF_TABLE, keys_vary ? none : row.key), one);
+    if (row.is_temporary && !keeps_expired)
+        return; /* only the timing decides whether it has expired yet */
+    if (kind == TABLE_PLAIN && rows_are_compared) {
+        put(r->result, place_of(PLACE_ROWS, index, 0, none), one);
+        if (!keys_vary)
+            put(r->result, place_of(PLACE_ROW, index, 0, row.key), one);
+    }
+    read_cells(r, row, hashes);
+}
+
+static void read_table(struct reading *r, uint32_t index)
+{
+    const struct table_plan *table = &r->subjects->p->tables[index];
     struct table_hashes hashes = {0};
     for (uint32_t row = table->first_row; row < (uint32_t)table->first_row + table->rows; row++)
-        read_row(subjects, sim, row, result, &hashes);
+        read_row(r, row, &hashes);
     if (table->kind == TABLE_PLAIN && hashes.of_values != 0)
-        put(result, place_of(PLACE_ROW_CONTENTS, index, 0, (struct value){(int64_t)hashes.of_values, TAG_INT}),
+        put(r->result, place_of(PLACE_ROW_CONTENTS, index, 0, (struct value){(int64_t)hashes.of_values, TAG_INT}),
             (struct value){(int64_t)hashes.of_rows, TAG_INT});
+}
+
+/* The indexes of entries may differ from run to run, so the taint of an indexed variable includes them. */
+static void read_saved(struct reading *r, uint32_t variable)
+{
+    const struct subjects *subjects = r->subjects;
+    const uint32_t subject = subjects->saved + variable, entries = subjects->entries[variable];
+    for (uint16_t process = 0; process < (uint16_t)subjects->p->sim->n_processes; process++)
+        for (uint32_t i = 0; i == 0 || i < entries; i++) {
+            struct value index = none;
+            const struct value value = query_saved(r->sim, process, variable + i, entries > 0 ? &index : NULL);
+            put(r->result, place_of(PLACE_SAVED, variable, process, index),
+                with_placeholder(subjects->source[subject], value, none));
+        }
 }
 
 static void read_open_jobs(const struct subjects *subjects, struct sim *sim, struct result *result)
@@ -206,7 +297,9 @@ static void read_open_jobs(const struct subjects *subjects, struct sim *sim, str
 uint32_t result_capacity(const struct subjects *subjects)
 {
     const struct model_plan *plan = subjects->p;
-    return 1 + plan->effects + plan->n_registers + 2 * plan->n_tables + plan->n_rows + plan->n_cells + plan->n_jobs;
+    const uint32_t generators = plan->n_tables + 1;
+    return generators + plan->effects + plan->n_registers + 2 * plan->n_tables + plan->n_rows + plan->n_cells +
+           plan->n_jobs + n_saved(plan);
 }
 
 static void drop_hidden_components(const struct subjects *subjects, struct result *result)
@@ -222,12 +315,17 @@ static void drop_hidden_components(const struct subjects *subjects, struct resul
 static void read_entries(const struct subjects *subjects, struct sim *sim, struct ids registers, struct result *result)
 {
     result->n = 0;
-    read_effects(subjects, sim, result);
-    for (uint32_t i = registers.first; i < registers.first + registers.n; i++)
-        if (subjects->left_out[i] == LEFT_IN)
-            put(result, place_of(PLACE_KEY, i, 0, none), query_register(sim, (uint16_t)i));
+    result->forgetful = subjects->keeps_expired == 0 ? 0 : subjects->keeps_expired & query_forgetful_tables(sim);
+    struct reading r = {subjects, sim, result, 0};
+    read_effects(&r);
+    read_registers(&r, registers);
     for (uint32_t table = 0; table < subjects->p->n_tables; table++)
-        read_table(subjects, sim, table, result);
+        read_table(&r, table);
+    if (r.n_links > 0)
+        summarise_links(subjects->links, r.n_links, result, put);
+    for (uint32_t subject = subjects->saved; subject < subjects->effects; subject++)
+        if (subjects->left_out[subject] == LEFT_IN)
+            read_saved(&r, subject - subjects->saved);
     read_open_jobs(subjects, sim, result);
     ASSERT(result->n <= result_capacity(subjects));
     if (subjects->hidden != 0)
@@ -243,10 +341,15 @@ static uint64_t entry_hash(const struct result_entry *entry)
     return hash_mix(hash_mix(hash_mix(small_fields) + (uint64_t)place->key) + (uint64_t)entry->value.v);
 }
 
+static uint64_t hash_of_forgetful(const struct result *result)
+{
+    return result->forgetful == 0 ? 0 : hash_mix(result->forgetful);
+}
+
 void result_read(const struct subjects *subjects, struct sim *sim, struct result *out)
 {
     read_entries(subjects, sim, (struct ids){0, subjects->p->n_registers}, out);
-    out->hash = 0;
+    out->hash = hash_of_forgetful(out);
     for (uint32_t i = 0; i < out->n; i++)
         out->hash += entry_hash(&out->entry[i]);
 }
@@ -259,7 +362,7 @@ uint64_t observed_result_hash(const struct subjects *subjects, struct observer *
         observer->key_hash[i] = 0;
     }
     read_entries(subjects, observer->r->sim, changed, scratch);
-    uint64_t of_other_places = 0;
+    uint64_t of_other_places = hash_of_forgetful(scratch);
     for (uint32_t i = 0; i < scratch->n; i++) {
         const struct result_entry *entry = &scratch->entry[i];
         const uint64_t hash = entry_hash(entry);
@@ -278,7 +381,8 @@ uint64_t observed_result_hash(const struct subjects *subjects, struct observer *
 /* A copy in the arena. It is empty if there is no memory. */
 struct result result_kept(struct arena *arena, const struct result *result)
 {
-    struct result kept = {result->n, arena_alloc(arena, (result->n + 1) * sizeof *result->entry), result->hash};
+    struct result kept = *result;
+    kept.entry = arena_alloc(arena, (result->n + 1) * sizeof *result->entry);
     if (kept.entry == NULL)
         return (struct result){0};
     memcpy(kept.entry, result->entry, result->n * sizeof *result->entry);
@@ -320,12 +424,21 @@ static inline bool next_pair(const struct result *a, const struct result *b, uin
     return true;
 }
 
-/* PLACE_ROW_CONTENTS comes only if both results have it, and it differs. If one lacks it, the counts differ already. */
+static bool may_have_expired(const struct result *a, const struct result_pair *pair)
+{
+    const enum place_kind kind = pair->place.kind;
+    const bool is_count = kind == PLACE_ROWS || kind == PLACE_ROW || kind == PLACE_COUNT;
+    if (a->forgetful == 0 || (!is_count && kind != PLACE_CELL) || !(a->forgetful >> pair->place.index & 1))
+        return false;
+    return is_count ? pair->a.v < pair->b.v : pair->a.tag == TAG_NONE;
+}
+
+/* A place with a hash comes only if both results have it, and it differs. If one lacks it, the counts differ already. */
 bool result_next_pair(const struct result *a, const struct result *b, uint32_t *i, uint32_t *k, struct result_pair *out)
 {
     while (next_pair(a, b, i, k, out)) {
         const bool both_have_it = out->a.tag != TAG_NONE && out->b.tag != TAG_NONE;
-        if (out->place.kind != PLACE_ROW_CONTENTS || (both_have_it && result_pair_differs(out)))
+        if (place_is_hash(out->place) ? both_have_it && result_pair_differs(out) : !may_have_expired(a, out))
             return true;
     }
     return false;

@@ -116,7 +116,7 @@ static void add_result(struct work_done *work, const struct result_judge *j, con
     const struct subjects *subjects = &j->subjects;
     struct result_pair pair;
     for (uint32_t i = 0, k = 0; result_next_pair(result, &j->at_start, &i, &k, &pair);) {
-        if (!result_pair_differs(&pair))
+        if (!result_pair_differs(&pair) || pair.place.kind == PLACE_SAVED)
             continue;
         const uint32_t subject = subject_of_place(subjects, pair.place);
         const bool is_effect = pair.place.kind == PLACE_EFFECT;

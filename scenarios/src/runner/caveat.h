@@ -55,7 +55,7 @@ enum caveat_kind {
     CAVEAT_ENDING,         /* ASKS_ENDING */
     CAVEAT_SKEW_COMBINATIONS,
     CAVEAT_SERVED,
-    CAVEAT_HELD_BACK,       /* see RAN_HELD */
+    CAVEAT_HELD_BACK,       /* only in shards of earlier versions */
     CAVEAT_START_ORDER,     /* its name is a `start` line that does harm: see fuzz/schedules/order.h */
     CAVEAT_OPEN_STARTS,     /* its name is a worker */
     CAVEAT_NEVER_COMPLETED, /* its name is a queue, of which a job stays open even without faults */

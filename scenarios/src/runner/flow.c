@@ -80,6 +80,12 @@ static void use_exact_value(struct sorter *x, uint8_t sort)
     x->time_of_day_is_duration |= (sort & SORT_TIME_OF_DAY) != 0;
 }
 
+static void use_order(struct sorter *x, uint8_t sort)
+{
+    x->flow->orders_uniques |= (sort & SORT_UNIQUE) != 0;
+    use_exact_value(x, sort & SORT_UNIQUE);
+}
+
 static uint8_t *column_of(const struct sorter *x, uint32_t table, uint32_t column)
 {
     ASSERT(table < x->p->n_tables && column < x->p->tables[table].columns);
@@ -196,7 +202,7 @@ static uint8_t of_operator(struct sorter *x, const struct expr_op *op, uint8_t a
     x->date_is_duration |= both & SORT_DATE && !(op->code >= EX_EQ && op->code <= EX_GE && both & SORT_READING);
     const uint8_t kept = follow_time_of_day(x, op->code, a, b) | (both & SORT_UPTIME);
     if (op->code != EX_EQ && op->code != EX_NE)
-        use_exact_value(x, both & SORT_UNIQUE);
+        use_order(x, both);
     if (op->code == EX_ADD || op->code == EX_SUB)
         return of_sum(x, op->code, a, b) | kept;
     if (op->code != EX_MUL && op->code != EX_DIV && op->code != EX_REMAINDER) {
@@ -261,7 +267,7 @@ static void sort_statement(struct sorter *x, const struct instr *k)
     (void)sort_of(x, s->where);
     use_exact_value(x, sort_of(x, s->key));
     if (s->by != NONE16)
-        use_exact_value(x, read_from(x, column_of(x, k->table, s->by)) & SORT_UNIQUE);
+        use_order(x, read_from(x, column_of(x, k->table, s->by)));
     uint8_t value = sort_of(x, s->value);
     use_exact_value(x, value & SORT_READING);
     if (s->value != NONE32 && k->var != NONE16)
@@ -332,6 +338,8 @@ static void sort_step(struct sorter *x, const struct instr *k)
         sort_due(x, sort_of(x, instr_due_expr(k)));
     else
         use_exact_value(x, sort_of(x, k->any_expr) | sort_of(x, k->name_expr));
+    if (k->flags & WRITE_TOKEN_EXPR && step_is(k, ON_REGISTER))
+        use_order(x, sort_of(x, k->any_expr));
     if (step_is(k, OF_NODE))
         sort_node_step(x, k);
     if (k->statement != NONE32)

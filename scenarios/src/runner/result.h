@@ -36,6 +36,10 @@ enum place_kind {
     /* In such a table, unless it is a lock or queue: a hash of which values share a row. `key` is a hash of its
      * counts, so two results both have this place only if all those counts agree. Only then is it compared. */
     PLACE_ROW_CONTENTS,
+    /* A hash of which places share a generated value (scenarios/src/oracle/links.c). It is compared in the same way.
+     * One of those places names it: a column of table `index`, or as LINKS_OF_ROWS and LINKS_OF_KEY say. */
+    PLACE_LINKS,
+    PLACE_SAVED, /* `my.` variable `index` on the disk of process `column`; `key` is the index of an entry */
     PLACE_JOB /* 1 if this job is open; without a key, how many are. `index` is a queue, or a table if `column` is 1 */
 };
 
@@ -45,13 +49,26 @@ struct result_place {
     int64_t key;
 };
 
+enum { LINKS_OF_ROWS = NONE16 - 1, LINKS_OF_KEY = NONE16 }; /* the keys of table `index`; register `index` */
+static inline bool place_is_in_store(struct result_place place)
+{
+    return place.kind == PLACE_KEY || (place.kind == PLACE_LINKS && place.column == LINKS_OF_KEY);
+}
+static inline bool place_is_hash(struct result_place place)
+{
+    return place.kind == PLACE_ROW_CONTENTS || place.kind == PLACE_LINKS;
+}
+
 struct result_entry {
     struct result_place place;
     struct value value;
 };
 
-/* Stands for any time that a claim has written into a column with `is_claim_time`. */
+/* These stand for values that differ from run to run: any time, token or generated value that a step has written. */
 #define RESULT_NEW_TIME ((struct value){NS_NEVER, TAG_NS})
+#define RESULT_NEW_TOKEN ((struct value){NS_NEVER - 1, TAG_NS})
+#define RESULT_GENERATED ((struct value){NS_NEVER - 2, TAG_NS})
+static inline bool value_is_placeholder(struct value v) { return v.tag == TAG_NS && v.v >= RESULT_GENERATED.v; }
 
 /* Only in `struct other_ending`: a job that has run out of attempts. */
 #define RESULT_DEAD_JOB ((struct value){-1, TAG_INT})
@@ -61,9 +78,11 @@ struct result {
     uint32_t n;
     struct result_entry *entry;
     uint64_t hash;
+    uint64_t forgetful; /* a bit for each table that may lack rows because they have expired */
 };
 
-/* Goes through two results side by side. *i and *k are 0 at first. False: both are at their end. */
+/* Goes through two results side by side. *i and *k are 0 at first. False: both are at their end. It passes over the
+ * rows that `a` lacks in a forgetful table. */
 struct result_pair {
     struct result_place place;
     struct value a, b;
@@ -172,7 +191,8 @@ enum left_out {
     LEFT_IN,
     LEFT_UNWRITTEN,     /* no step of the user's writes it, or it belongs to a lock or queue */
     LEFT_LEASE,         /* the owner or the end of a lease in a plain table */
-    LEFT_VARIES,        /* it holds times, tokens or `unique` values */
+    LEFT_VARIES,        /* it holds values that are computed from times, tokens or generated values */
+    LEFT_FENCE,         /* it holds a copy of a lock's token or deadline, with which the programs fence their writes */
     LEFT_AFTER_FAILURE, /* only failure handlers write it */
     LEFT_UNSETTLED,     /* it never stops changing */
     LEFT_PEERS,         /* the nodes talk to each other, so they cannot run one after another */
@@ -231,7 +251,7 @@ void endings_join(struct endings *all, const struct endings *more);
 enum unseen_because {
     UNSEEN_NONE,
     UNSEEN_NOTE,    /* a column of a lock's or job's row that is no data, or one that only looks like a lease */
-    UNSEEN_VARIES,  /* LEFT_VARIES, and no mere state of a protocol */
+    UNSEEN_VARIES,  /* LEFT_VARIES */
     UNSEEN_EXPIRES, /* data in rows that expire; their table, if they have no data */
     UNSEEN_JOB_END, /* the state of a job, which can end with different `done` values */
     UNSEEN_REASONS
@@ -242,13 +262,12 @@ enum unseen_because {
 struct subject {
     enum left_out left_out;
     enum unseen_because unseen;
-    bool expires;   /* its rows are gone when a run ends, unless a fault has left one without a time */
+    bool expires;   /* its rows are gone when a run ends, and no result shows what they held */
     bool grows;     /* endless: a number that grows, or an effect without a key */
     bool stated;    /* a requirement of the file reads it */
     bool decided;   /* an `at end` line says which of its values are right */
     bool unwatched; /* peers share it, and no requirement is about it */
-    bool keys_vary; /* the keys of its rows or side effects differ from run to run, and are left out */
-    bool is_effect, is_queue;
+    bool is_effect, is_queue, is_saved;
     bool is_table;               /* it is which rows a table has, and none of its columns */
     name_id owner;               /* its store, table, queue or effect */
     char text[PLACE_TEXT_BYTES]; /* as `ignore` names it */
@@ -272,6 +291,9 @@ bool result_repeat_is_doubtful(const struct result_judge *j, uint32_t subject);
 enum uncompared_kind {
     UNCOMPARED_STEP,
     UNCOMPARED_IN_GRANT, /* the place is part of a lock or queue, but the step is none of its steps */
+    UNCOMPARED_NOTE,     /* a column of a lock or queue that its declaration does not name, and no `where` tests */
+    UNCOMPARED_LEASE,    /* the place looks like a part of a lease, in a table without `as` */
+    UNCOMPARED_KEYS,     /* the keys of its rows may link them to those of another table */
     UNCOMPARED_EXPIRES,  /* the value is gone when the run ends */
     UNCOMPARED_JOB_END   /* which `done` value a job gets */
 };
@@ -282,6 +304,7 @@ struct uncompared {
     bool may_be_missing;     /* the comparison would not notice if it never happened, */
     bool one_may_be_missing; /* or if only one of several did not */
     bool may_repeat;         /* neither the comparison nor a rule would notice if it happened too often */
+    bool needs_own_requirement; /* its step also writes compared data, and no requirement reads this subject */
     enum uncompared_kind kind;
 };
 /* For the step of the user's at this instruction. False: it changes nothing, or all of that is compared or ignored. */

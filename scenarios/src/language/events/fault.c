@@ -578,6 +578,10 @@ static void take_form(struct compile *c, const char *form)
         } else if (take_gap(&form, "{holding}")) {
             c->events.fault.holding = take_word(c, "holding");
             take_for(c);
+        } else if (take_gap(&form, "{stays-down}")) {
+            c->events.fault.stays_down = take_word(c, "without");
+            if (c->events.fault.stays_down)
+                need_word(c, "restart");
         } else if (take_gap(&form, "{overtaken}")) {
             c->events.fault.overtaken = take_word(c, "overtaken");
         } else {

@@ -2,7 +2,7 @@
  *
  * ignore.c - compiles `ignore PLACE` and `ignore rule NAME`.
  *
- * A *place* is a store, key, queue, table, column, row, cell or side effect. It is checked here and kept as text, which
+ * A *place* is a store, key, queue, table, column, row, cell, `my.` variable or side effect. It is checked here and kept as text, which
  * scenarios/src/oracle/subjects.c matches to leave it out of the comparison of results.
  *
  * NAME is a built-in rule, or the name of a *doubt*: a question that `check` leaves to the user, such as whether
@@ -46,6 +46,10 @@ static void list_places(struct compile *c, struct places *all)
         add_name(c, all, c->rows.row[i].name);
     for (uint32_t i = 0; i < c->cells.n; i++)
         add_name(c, all, c->cells.row[i].name);
+    for (uint32_t i = 0; i < c->shared.n; i++) {
+        int n = snprintf(text, sizeof text, "my.%s", c->shared.row[i]);
+        *LIST_ADD(c->arena, &all->name) = arena_text(c->arena, text, (size_t)n);
+    }
 }
 
 static bool is_place(const struct places *all, const char *text)

@@ -438,6 +438,8 @@ static void say_fault(struct said *s, const struct fault_plan *f, const char *fo
             say(s, losing_text[f->losing]);
         else if (take_gap(&form, "{holding}"))
             say(s, f->holding ? " holding" : "");
+        else if (take_gap(&form, "{stays-down}"))
+            say(s, f->stays_down ? " without restart" : "");
         else if (take_gap(&form, "{overtaken}"))
             say(s, f->overtaken ? " overtaken" : "");
         else if (take_gap(&form, "{number}"))

@@ -209,6 +209,11 @@ static void set_names(struct compile *c)
     m->why_expired = name_of(c, "expired");
     m->why_operator = name_of(c, "operator");
     m->why_enqueued = name_of(c, "enqueued");
+    bool has_work = false; /* `on failure` catches an exception too */
+    for (const struct instr *k = c->code.row; k < LIST_END(&c->code); k++)
+        has_work |= step_can_throw(k);
+    if (has_work && c->handlers.n > 0)
+        m->error_name[ERR_EXCEPTION] = name_of(c, error_table[ERR_EXCEPTION].name);
 }
 
 static void set_sim(struct compile *c)
@@ -327,6 +332,7 @@ static void set_lists(struct compile *c)
     for (uint32_t i = 0; i < c->clients.n; i++)
         m->n_vars += c->clients.row[i].keeps_for == NONE16 ? c->clients.row[i].vars : 0u;
     m->n_shared = c->shared.n;
+    m->shared_names = c->shared.row;
     m->n_vars += c->shared.n * c->processes.n;
 }
 
@@ -397,6 +403,7 @@ static void set_modes(struct compile *c)
     m->off_for_all = c->off.all;
     m->off_for_some = c->off.any;
     m->says_durable = row->with >> GATE_DURABLE_GRANT & 1;
+    m->drains = m->language < 2 || row->with >> GATE_DRAIN_FIRST & 1;
     c->out->lacks = row->lacks;
     m->endless = all_repeat_for_ever(c);
     memcpy(m->stated, row->stated, sizeof m->stated);

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "model/program/summary.h"
 #include "scenarios/src/language/declarations/declarations.h"
 #include "scenarios/src/language/events/events.h"
 #include "scenarios/src/language/expansion/expand.h"
@@ -123,6 +124,7 @@ static struct compiled *compile_turned(const struct scenario *s, uint32_t i, uin
         out->put_back = put_back;
         out->asked_for = (s->cases.row[i].with_all ? 0 : s->cases.row[i].with) | put_back;
         out->model.says_durable = out->asked_for >> GATE_DURABLE_GRANT & 1;
+        out->model.drains |= (put_back | how.both_ways) >> GATE_DRAIN_FIRST & 1;
         out->declined = s->cases.row[i].without | without;
         for (uint32_t pc = 0; s->has_one_decision && pc < out->model.n_code; pc++)
             if (out->model.code[pc].op == OP_DECIDE)
@@ -179,8 +181,10 @@ void compiled_free(const struct compiled *c)
 static void check_case(struct scenario *s, uint32_t i, struct gates_off off, struct checks *checks, struct diags *d)
 {
     struct compiled *out = compile_case(s, i, off, checks, d);
-    if (out != NULL && gates_same(off, s->cases.row[i].off))
+    if (out != NULL && gates_same(off, s->cases.row[i].off)) {
         s->cases.row[i].idle = out->idle;
+        s->cases.row[i].may_drain = plan_may_drain(&out->model);
+    }
     compiled_free(out);
 }
 
@@ -529,4 +533,16 @@ const char *scenario_line(const struct scenario *s, uint32_t line, size_t *lengt
         end--;
     *length = end - from;
     return s->src.text + from;
+}
+
+uint32_t unnamed_gates(const struct compiled *c)
+{
+    const uint32_t drains = (uint32_t)plan_may_drain(&c->model) << GATE_DRAIN_FIRST;
+    const uint32_t given = (GATES_OF_USER & gates_all(&c->own_gates)) | c->lacks | drains;
+    return c->model.language > 1 ? 0 : given & ~c->model.off_for_all & ~c->idle & ~c->asked_for;
+}
+
+void scenario_switch_off(struct scenario *s, uint32_t i, uint32_t gates)
+{
+    s->cases.row[i].off = gates_turned(s->cases.row[i].off, gates, 0);
 }

@@ -66,6 +66,22 @@ static void top_sync(struct compile *c)
     c->sync_ns = take_duration(c, 0);
 }
 
+static void top_unique(struct compile *c)
+{
+    static const char *const orders[] = {"rising", "falling"};
+    const struct token *at = c->t++;
+    if (c->out->model.unique_order != UNIQUE_SCATTERED)
+        complain(c, at, "'unique' appears twice in this case; remove one");
+    if (take_word(c, orders[0]))
+        c->out->model.unique_order = UNIQUE_RISING;
+    else if (take_word(c, orders[1]))
+        c->out->model.unique_order = UNIQUE_FALLING;
+    else if (c->t->kind == T_WORD)
+        complain_unknown(c, c->t, "order", orders, 2);
+    else
+        complain_expected(c, "'rising' or 'falling'");
+}
+
 static void top_limit(struct compile *c)
 {
     static const char *const words[LIMITS] = {"events",    "pending", "messages", "records", "labels",

@@ -93,7 +93,6 @@ static void list_nodes(struct compile *c)
     if (p == NULL || c->arena->failed)
         return;
     const struct instr *step = &m->code[p->pc];
-    p->shared_names = c->shared.row;
     c->out->sim.clocks_are_read = (1U << CLOCKS) - 1;
     for (uint16_t i = 0; i < m->n_clients; i++) {
         if (m->clients[i].keeps_for != NONE16 || p->pc < m->clients[i].code || p->pc >= program_end(m, i))

@@ -58,7 +58,8 @@ static void add_old_words(struct text *o, const char **before, const struct upgr
 static const char *new_clause(struct upgrade *u, const struct case_row *row, const struct case_line *l)
 {
     const uint32_t idle = row->to_mend ? 0 : row->idle, of_user = gates_of_user(u->s);
-    const uint32_t needed = (of_user | row->lacks) & ~row->without & ~row->with & ~idle;
+    const uint32_t drains = (uint32_t)row->may_drain << GATE_DRAIN_FIRST;
+    const uint32_t needed = (of_user | row->lacks | drains) & ~row->without & ~row->with & ~idle;
     struct text o = {0};
     const char *before = " without ";
     add_old_words(&o, &before, u, l, "without", row->without_all ? 0 : of_user & ~idle);

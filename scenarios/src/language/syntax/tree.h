@@ -17,6 +17,7 @@ struct case_row {
     uint32_t line; /* index of its line */
     struct gates_off off;
     uint32_t with, without;                 /* the gates that its line names, a bit each */
+    bool may_drain;                         /* see plan_may_drain(); likewise once the file is checked */
     uint32_t idle;                          /* as in struct compiled, once the file is checked */
     uint32_t lacks;                         /* what its locks and queues lack, whatever the line says */
     uint32_t result;                        /* token index of `holds` or `violates`, or of the end of the line */

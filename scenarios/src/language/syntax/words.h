@@ -39,7 +39,7 @@
     X("start", WORDS_DECLARATIONS, 1, top_start, "start NODE at TIME",                                                 \
       "lets the programs of a node begin later than at 0s; this is no fault", "start w2 at 5s")                        \
     X("ignore", WORDS_EXPECTATIONS, 1, compile_ignore,                                                                 \
-      "ignore STORE[/KEY] | TABLE[/KEY][.COLUMN] | QUEUE | effect \"NAME\" | rule NAME",                               \
+      "ignore STORE[/KEY] | TABLE[/KEY][.COLUMN] | QUEUE | my.NAME | effect \"NAME\" | rule NAME",                     \
       "leaves a place out when results are compared, such as a log; or accepts that a built-in rule breaks",           \
       "ignore ledger")                                                                                                 \
     X("limit", WORDS_DECLARATIONS, 1, top_limit, "limit NAME COUNT", "changes a limit on the size of a run",           \
@@ -52,6 +52,8 @@
     X("net", WORDS_DECLARATIONS, 1, top_net, "net [A -> B | A - B] delay D[..D] [datagram | stream] | loss P%",        \
       "sets how long messages take, or how many are lost, on all links or on one",                                     \
       "net w1 -> ledger delay 80ms..120ms datagram\nnet loss 5%")                                                      \
+    X("unique", WORDS_DECLARATIONS, 1, top_unique, "unique rising | falling",                                          \
+      "puts the values of `unique` into this order; `check` tries both if a program orders them", "unique falling")    \
     X("sync", WORDS_DECLARATIONS, 1, top_sync, "sync DURATION", "sets how long a write to disk takes", "sync 5ms")     \
     X("node", WORDS_DECLARATIONS, 1, top_node,                                                                         \
       "node NAME... [wall +D] [drift +Nppm] [identity \"TEXT\"] [restart after D]",                                    \
@@ -325,7 +327,7 @@
     X("slow", WORDS_FAULTS, 1, fault_slow, "slow SERVICE... by D [for D] | A -> B by D for D",                         \
       "a service answers late, or each message on a link is late",                                                     \
       "at 5s: slow ledger by 3s for 10s")                                                                              \
-    X("deploy", WORDS_FAULTS, 1, fault_by_form, "deploy NODE... [within D]",                                           \
+    X("deploy", WORDS_FAULTS, 1, fault_by_form, "deploy NODE... [within D] [without restart]",                         \
       "sends SIGTERM, and SIGKILL after D (30s); the node starts again 1s after its end", "at 5s: deploy w1")          \
     X("throw", WORDS_FAULTS, 1, fault_by_form, "throw NODE",                                                           \
       "the node's next `work` takes its time, and then fails with `exception`", "at 0s: throw w1")                     \
@@ -376,7 +378,7 @@
     X("deploy", WORDS_MAY, 1, may_fault, "may deploy [NODE...] [within D]",                                            \
       "nodes may get SIGTERM; unasked, a search tries that only on nodes with an `on sigterm`", "may deploy w1")       \
     X("throw", WORDS_MAY, 1, may_fault, "may throw [NODE...]",                                                         \
-      "`work` may fail; unasked, a search tries that only if the file has an `on exception`", "may throw w1")          \
+      "`work` may fail; unasked, a search tries that only where a handler can catch it", "may throw w1")               \
     X("hang-disk", WORDS_MAY, 1, may_fault, "may hang-disk [NODE...] [up to D]",                                       \
       "disks may hang; no search tries that unasked", "may hang-disk w1 up to 10s")                                    \
     X("slow-disk", WORDS_MAY, 1, may_fault, "may slow-disk [NODE...] [up to D]",                                       \
@@ -649,7 +651,7 @@
       "may also crash w1 w2 losing everything")                                                                        \
     X("not", WORDS_MAY, 1, "may not FAULT [NAME...]", "takes a fault away from those that a search would try",         \
       "may not step wall\nmay not crash w2")                                                                           \
-    X("not restart", WORDS_MAY, 1, "may not restart [NAME...]", "a node that a search crashes stays down",             \
+    X("not restart", WORDS_MAY, 1, "may not restart [NAME...]", "a node that a search crashes or deploys stays down",  \
       "may not restart w1")                                                                                            \
     X("lost", WORDS_MAY, 1, "at most N of NAME... lost",                                                               \
       "the faults that never end stop or cut off at most so many of these nodes, and no other",                        \
