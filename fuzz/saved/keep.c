@@ -69,14 +69,25 @@ bool keep_scenario(const struct scenario *s, const struct setting *settings, uin
     if (text == NULL)
         return false;
     uint64_t meaning = scenario_meaning(s), own = hash_bytes(text, n);
-    uint64_t printed = keep_released_text(meaning, own), released = printed;
+    uint64_t printed = keep_released_text(meaning, own);
     free(text);
-    if (meaning == 0 || !scenario_hash_released_protocols(s, &released))
+    if (meaning == 0)
         return false;
+    *out = (struct keep_keys){0};
     out->meaning = hash_options(meaning, settings, n_settings, without, put_back, signs);
     out->text = hash_options(scenario_hash_protocols(s, printed), settings, n_settings, without, put_back, signs);
     out->own_text = hash_options(scenario_hash_protocols(s, own), settings, n_settings, without, put_back, signs);
-    out->uncorrected = hash_options(released, settings, n_settings, without, put_back, signs);
+    uint64_t *key = out->uncorrected;
+    for (uint32_t release = 1; release <= PROTOCOL_RELEASES; release++) {
+        struct scenario *old;
+        if (!scenario_as_released(s, release, &old))
+            return false;
+        if (old == NULL)
+            continue;
+        *key++ = hash_options(scenario_hash_protocols(old, printed), settings, n_settings, without, put_back, signs);
+        *key++ = hash_options(scenario_meaning(old), settings, n_settings, without, put_back, signs);
+        scenario_free(old);
+    }
     return true;
 }
 
@@ -143,7 +154,10 @@ static enum keep_result check_version(struct keep *k, struct reading *r, const c
 
 static bool is_key(const struct keep_keys *keys, uint64_t hash)
 {
-    return hash == keys->meaning || hash == keys->text || hash == keys->own_text || hash == keys->uncorrected;
+    for (uint32_t i = 0; i < UNCORRECTED_KEYS && keys->uncorrected[i] != 0; i++)
+        if (hash == keys->uncorrected[i])
+            return true;
+    return hash == keys->meaning || hash == keys->text || hash == keys->own_text;
 }
 
 static void look_for_key(struct keep *k, uint64_t hash)
@@ -155,8 +169,6 @@ static void look_for_key(struct keep *k, uint64_t hash)
         if (is_key(&keys, hash))
             k->earlier = keys;
     }
-    if (hash == k->earlier.own_text)
-        k->earlier.text = hash;
 }
 
 static enum keep_result check_what(struct keep *k, struct reading *r)
@@ -165,9 +177,12 @@ static enum keep_result check_what(struct keep *k, struct reading *r)
     reading_line(r, "scenario");
     uint64_t hash = reading_hash(r);
     k->old_key = hash != what->scenario.meaning;
-    if (k->old_key && !r->bad)
+    bool scenario = is_key(&what->scenario, hash);
+    if (k->old_key && !r->bad && !scenario)
         look_for_key(k, hash);
-    bool scenario = !k->old_key || is_key(&k->earlier, hash);
+    scenario = scenario || is_key(&k->earlier, hash);
+    if (k->old_key && hash == k->earlier.own_text)
+        k->earlier.text = hash;
     k->corrected = k->old_key && scenario && hash != k->earlier.meaning && hash != k->earlier.text;
     reading_line_over(r);
     bool seed = reading_number(r, "seed") == what->seed;
@@ -229,7 +244,8 @@ static enum keep_result check_folder(struct keep *k, bool *fresh)
         uint64_t meaning = reading_hash(&r);
         k->earlier.meaning = k->old_key ? k->earlier.meaning : meaning;
         k->earlier.text = reading_hash(&r);
-        k->earlier.uncorrected = reading_hash(&r);
+        for (uint32_t i = 0; i < UNCORRECTED_KEYS && reading_more(&r); i++)
+            k->earlier.uncorrected[i] = reading_hash(&r);
     }
     free(bytes);
     return result;
@@ -258,7 +274,8 @@ static enum keep_result write_folder(struct keep *k)
         lines_word(&l, "earlier");
         lines_hash(&l, k->earlier.meaning);
         lines_hash(&l, k->earlier.text);
-        lines_hash(&l, k->earlier.uncorrected);
+        for (uint32_t i = 0; i < UNCORRECTED_KEYS && k->earlier.uncorrected[i] != 0; i++)
+            lines_hash(&l, k->earlier.uncorrected[i]);
         lines_line(&l);
     }
     lines_end(&l, 0);

@@ -41,12 +41,15 @@ enum keep_result {
 };
 const char *keep_result_text(enum keep_result result); /* "another seed", ...: a few words, without the path */
 
+#define UNCORRECTED_KEYS (2 * PROTOCOL_RELEASES)
+
 /* Hashes of a scenario, and of what the command line adds to it. */
 struct keep_keys {
-    uint64_t meaning;     /* scenario_meaning(): a comment or a new title leaves it as it is */
-    uint64_t text;        /* of the canonical form with its comments: what the released versions wrote */
-    uint64_t own_text;    /* the same, but never that of a library file with the same meaning */
-    uint64_t uncorrected; /* the same, as it was before a protocol of the library was corrected */
+    uint64_t meaning;  /* scenario_meaning(): a comment or a new title leaves it as it is */
+    uint64_t text;     /* of the canonical form with its comments: what the released versions wrote */
+    uint64_t own_text; /* the same, but never that of a library file with the same meaning */
+    /* Both kinds of key for each release whose protocols have been corrected since. The other places are 0. */
+    uint64_t uncorrected[UNCORRECTED_KEYS];
 };
 
 /* What is searched in a folder, in whichever case. */

@@ -42,7 +42,7 @@ void add_duration(ns *list, uint32_t *n, uint32_t most, ns d)
     *n += 1;
 }
 
-static void add_lease(struct build *b, ns lease) { add_duration(b->lease, &b->n_leases, 8, lease); }
+static void add_lease(struct build *b, ns lease) { add_duration(b->lease, &b->n_leases, LEASES_MAX, lease); }
 
 /* Durations that stand in statements on tables are leases: `until now + 30s`. So are the timeouts of C code. */
 static void collect_row_leases(struct build *b)

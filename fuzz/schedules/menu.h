@@ -9,6 +9,7 @@
 #include "sim/base/arena.h"
 
 #define OFFERED_SLOTS (UINT64_C(2) * OFFERS_MAX)
+#define LEASES_MAX 8
 #define DURATIONS_MAX 8
 #define DURATION_LONGEST (NS_MAX / 4)
 
@@ -20,7 +21,7 @@ struct build {
     LIST(struct offer) offers;
     LIST(uint16_t) ids;
     struct interner names;
-    ns lease[8]; /* distinct, ascending */
+    ns lease[LEASES_MAX]; /* distinct, ascending */
     uint32_t n_leases;
     ns stop[DURATIONS_MAX]; /* how long machines stop and links close, ascending */
     uint32_t n_stops;

@@ -7,7 +7,7 @@
  * says, or at a time; faults of messages strike the one message at whose point they stand. The menu has three parts:
  *
  *     frozen   faults with a few sizes, taken from the scenario's own constants. Stored searches and fuzz inputs name
- *              them by their place, so this part never changes
+ *              them by their place, so this part never changes, not even with the correction of a protocol
  *     swept    one offer for each fault that has a size. It stands for every size up to its own
  *     timing   what the file leaves open, and is no fault: ranges, phases, the order of events after a pause, and the
  *              order of the nodes (order.h)
@@ -32,6 +32,7 @@
 #define MACHINES_SPLIT 5         /* more machines are not split in every way: see menu_links.c */
 #define USUAL_DRIFT_PPB 500000
 #define FROZEN_MAX 4096
+#define FROZEN_RELEASE 12 /* whose protocols give the sizes of the frozen part: see scenario_as_released() */
 #define OFFERS_MAX 16384
 #define OWN_ROOM 32 /* faults of another file that may be brought in beside the menu */
 

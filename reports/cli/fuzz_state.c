@@ -274,11 +274,13 @@ bool fuzz_keys(const struct scenario *s, const struct options *o, struct keep_ke
 {
     if (!keep_scenario(s, o->setting, o->n_settings, front_without(o, s), front_put_back(o, s), target_signs(o), keys))
         return false;
-    if (o->look.reaches)
-        *keys = (struct keep_keys){saved_situations_key(keys->meaning, &o->look.reach),
-                                   saved_situations_key(keys->text, &o->look.reach),
-                                   saved_situations_key(keys->own_text, &o->look.reach),
-                                   saved_situations_key(keys->uncorrected, &o->look.reach)};
+    if (!o->look.reaches)
+        return true;
+    keys->meaning = saved_situations_key(keys->meaning, &o->look.reach);
+    keys->text = saved_situations_key(keys->text, &o->look.reach);
+    keys->own_text = saved_situations_key(keys->own_text, &o->look.reach);
+    for (uint32_t i = 0; i < UNCORRECTED_KEYS && keys->uncorrected[i] != 0; i++)
+        keys->uncorrected[i] = saved_situations_key(keys->uncorrected[i], &o->look.reach);
     return true;
 }
 

@@ -44,6 +44,7 @@ EMBED_FOLDER(lessons, "../lessons"); /* grading needs the originals, and a stude
 EMBED_FOLDER(starters, "../start");  /* for `fencepost new` */
 EMBED_FOLDER_OF(cluster_files, "real/clusters", "sh");
 EMBED_FOLDER(protocol_files, "../protocols");
-EMBED_FOLDER(released_protocols, "../protocols/released"); /* earlier texts of corrected protocols */
+/* Earlier texts of corrected protocols. `consul.03` is the text that the third release was the last to have. */
+EMBED_FOLDER(released_protocols, "../protocols/released");
 
 #endif

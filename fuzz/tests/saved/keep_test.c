@@ -402,7 +402,7 @@ TEST("a corrected protocol keeps the findings alone, also where the menu has bec
     CHECK_EQ(keep_open(&k, new_folder(), &old.what), KEEP_OK);
     CHECK_EQ(keep_save(&k, before, &saved, 1), KEEP_OK);
     keep_close(&k);
-    now.what.scenario.uncorrected = old.what.scenario.meaning;
+    now.what.scenario.uncorrected[0] = old.what.scenario.meaning;
     CHECK_EQ(keep_open(&k, folder, &now.what), KEEP_OK);
     CHECK_EQ(keep_load(&k, after, &found, &n), KEEP_OK);
     CHECK(k.corrected && all.n > 0 && after->played < before->played);

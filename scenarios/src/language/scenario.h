@@ -282,8 +282,13 @@ const char *scenario_line(const struct scenario *s, uint32_t line, size_t *lengt
 const char *scenario_origin(const struct scenario *s, uint32_t origin);
 /* Adds what the protocols say to a hash. A file without protocols leaves it as it is. */
 uint64_t scenario_hash_protocols(const struct scenario *s, uint64_t h);
-/* The same with the library's protocols as they were before their correction. False: no memory. */
-bool scenario_hash_released_protocols(const struct scenario *s, uint64_t *h);
+
+/* Releases count from 1, as in scenarios/tests/released/releases.txt. This is the last with a protocol that was
+ * corrected later. */
+#define PROTOCOL_RELEASES 12
+/* The scenario with the library's protocols as that release had them. It is to be freed, and s must outlive it. *out is
+ * NULL if the next release, or today's library, has the same protocols for this file. False: no memory. */
+bool scenario_as_released(const struct scenario *s, uint32_t release, struct scenario **out);
 
 /* Calls back for each protocol in use whose header has a comment `# Simplified: TEXT`. The text lasts for the call. */
 typedef void (*simplified_fn)(void *context, const char *protocol, const char *text);

@@ -231,8 +231,9 @@ void protocols_read(struct scenario *s, file_reader reader, struct diags *d);
 /* Reads a file that holds only protocols. Its problems have their places in that file. */
 void protocol_file_read(struct scenario *s, const char *file, const char *text, size_t n, uint32_t used_at,
                         struct diags *d);
-/* Lets the released texts hide the library's corrected protocols. */
-void protocols_read_released(struct scenario *s, struct diags *d);
+/* Lets the texts of this release hide the library's protocols that `today` uses. False: the next release, or today's
+ * library, has the same texts. */
+bool protocols_read_released(struct scenario *s, const struct scenario *today, uint32_t release, struct diags *d);
 /* The protocol of this `lock` or `queue` line; NULL and a problem if there is none. */
 const struct protocol *protocol_find(struct scenario *s, const struct token *t, struct diags *d);
 const struct parameter *parameter_find(const struct protocol *p, const char *name);

@@ -301,13 +301,21 @@ void protocols_read(struct scenario *s, file_reader reader, struct diags *d)
     }
 }
 
-void protocols_read_released(struct scenario *s, struct diags *d)
+bool protocols_read_released(struct scenario *s, const struct scenario *today, uint32_t release, struct diags *d)
 {
-    if (!HAS_FOLDERS)
-        return;
-    for (const struct embedded_file *f = released_protocols; f < released_protocols + released_protocols_n; f++)
-        if (protocol_known(s, f->name) == NULL)
-            protocol_file_read(s, f->name, f->text, f->n, 0, d);
+    bool was_last = false;
+    for (uint32_t i = 0; HAS_FOLDERS && i < released_protocols_n; i++) {
+        const struct embedded_file *f = &released_protocols[i];
+        const size_t length = strcspn(f->name, ".");
+        const char *name = arena_text(&s->arena, f->name, length);
+        const unsigned long last = strtoul(f->name + length + 1, NULL, 10);
+        ASSERT(last >= 1 && last <= PROTOCOL_RELEASES);
+        if (s->arena.failed || last < release || protocol_known(today, name) == NULL || protocol_known(s, name) != NULL)
+            continue;
+        protocol_file_read(s, name, f->text, f->n, 0, d);
+        was_last |= last == release;
+    }
+    return was_last;
 }
 
 /* --- by name ---------------------------------------------------------------------------------------- */

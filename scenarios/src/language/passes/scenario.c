@@ -343,24 +343,30 @@ struct scenario *scenario_expanded(struct scenario *written, struct diags *d)
     return s;
 }
 
-bool scenario_hash_released_protocols(const struct scenario *s, uint64_t *h)
+bool scenario_as_released(const struct scenario *s, uint32_t release, struct scenario **out)
 {
     struct diags d = {0};
+    *out = NULL;
     if (s->protocols == NULL)
         return true;
     struct scenario *old = scenario_new(s, &d);
     if (old == NULL)
         return false;
     old->written = s->written;
+    old->borrows_written = true;
     old->protocols = s->written->protocols;
-    protocols_read_released(old, &d);
-    expand(old, &d);
-    bool good = !old->arena.failed;
-    if (good && d.total == 0) /* else the file needs the correction, and no release has searched it */
-        *h = scenario_hash_protocols(old, *h);
-    old->written = NULL;
-    scenario_free(old);
-    return good;
+    const bool differs = protocols_read_released(old, s, release, &d);
+    if (differs) {
+        expand(old, &d);
+        if (d.total == 0)
+            read_header(old, &d);
+    }
+    const bool has_memory = !old->arena.failed;
+    if (has_memory && differs && d.total == 0) /* a file that needs the correction was searched by no release */
+        *out = old;
+    else
+        scenario_free(old);
+    return has_memory;
 }
 
 /* Edits need the header of the written file. The filters of a protocol are checked where it is used. */
@@ -460,7 +466,8 @@ void scenario_free(struct scenario *s)
 {
     if (s == NULL)
         return;
-    scenario_free(s->written);
+    if (!s->borrows_written)
+        scenario_free(s->written);
     arena_free(&s->arena);
     free(s);
 }

@@ -70,6 +70,7 @@ struct scenario {
     const struct protocol *protocols;
     struct interner origins;
     struct interner expanded_names; /* groups and params that the expansion used */
+    bool borrows_written;           /* see scenario_as_released() */
     bool changes_protocol;          /* it replaces a part of one */
     bool checks_protocol;           /* problems keep their places in the protocol */
     uint64_t seed;                  /* 1 + that of --seed; 0: there is none */
