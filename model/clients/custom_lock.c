@@ -322,6 +322,8 @@ void section_failed(struct m *m, uint16_t client, enum error e)
             run->error = (uint8_t)(1 + outer_error(e, ERR_REFUSED));
         else if (e == ERR_CONFLICT && step_blocks(m->p, client_instr(m, client)))
             run->error = 1 + ERR_CONFLICT;
+        else if (e == ERR_TIMEOUT && m->p->locks[lock].timeout_fails)
+            run->error = 1 + ERR_TIMEOUT;
         undo_attempt(m, client);
     } else {
         if (section_caller(m, client)->op == OP_RELEASE && run->error == 0)

@@ -6,6 +6,7 @@
  * back; its lease may lapse before or after that. A job is *final* when it was finished or given up on record. An
  * operator's word (`why operator`) makes it anew and is nobody's violation; so does a row that was deleted when it was
  * final and is inserted again. A queue that adds a job which it had finished has forgotten it: that stays final.
+ * A second delivery (`why duplicate`) is nobody's violation either, but the job stays the same one, with its effects.
  */
 #include "model/judge/rule.h"
 
@@ -16,9 +17,14 @@ uint16_t judge_job_of(const struct judge *j, const struct record *r)
     return resource != NONE16 && judge_is_job(j, resource) ? resource : NONE16;
 }
 
+static bool returns_for(const struct record *r, name_id why)
+{
+    return r->verb == V_RETURNS && record_has(r, RETURNS_WHY) && r->field[RETURNS_WHY] == why;
+}
+
 bool judge_by_operator(const struct judge *j, const struct record *r)
 {
-    return r->verb == V_RETURNS && record_has(r, RETURNS_WHY) && r->field[RETURNS_WHY] == j->p->why_operator;
+    return returns_for(r, j->p->why_operator) || returns_for(r, j->p->why_duplicate);
 }
 
 uint32_t judge_last_word(const struct judge *j, uint16_t resource)
@@ -67,7 +73,9 @@ static void remember_return(struct judge *j, uint16_t job, const struct record *
         return;
     }
     row->end_record = number;
-    if (judge_by_operator(j, r) && judge_phase(j, job) == INV_FINAL)
+    if (returns_for(r, j->p->why_duplicate))
+        row->phase = INV_OPEN;
+    else if (judge_by_operator(j, r) && judge_phase(j, job) == INV_FINAL)
         begin_anew(j, job);
     remember_end(j, job, r, INV_RELEASED);
 }

@@ -218,6 +218,7 @@ static void table_restarted(struct m *m, uint16_t service)
 const struct service table_service = {
     .arrived = table_arrived,
     .serve = table_serve,
+    .duplicated = table_duplicated,
     .crashed = table_crashed,
     .data = table_data,
     .timer = table_timer,

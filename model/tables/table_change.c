@@ -182,11 +182,20 @@ static name_id object_of(const struct table *t, uint16_t verb, const struct touc
                               : x->node;
 }
 
+/* Why a finished job is open again. */
+static name_id why_anew(const struct table *t, uint32_t row)
+{
+    const uint16_t cleared = t->plan->cleared;
+    if (cleared != 0 && column_before(t, row, cleared - 1).tag == TAG_NONE)
+        return t->m->p->why_duplicate;
+    return t->m->p->why_operator;
+}
+
 static void record_change(struct table *t, uint32_t row, uint16_t verb, const struct touch *x, const struct meaning *is,
                           const struct call *k)
 {
     bool anew = is_one_of(t, column_before(t, row, t->plan->state), t->plan->done);
-    struct value why = anew                 ? value_name(t->m->p->why_operator)
+    struct value why = anew                 ? value_name(why_anew(t, row))
                        : !x->own && x->past ? value_name(t->m->p->why_expired)
                                             : value_none();
     struct value of = row_name(t, row), none = value_none(), ttl = lease_left(t, is->until);
@@ -553,6 +562,28 @@ void table_apply(struct table *t, uint16_t call, uint32_t row)
 {
     if (table_prepare(t, call, row) && table_change(t, call, row))
         call_answer(t->m, call, ANS_OK);
+}
+
+void table_duplicated(struct m *m, uint16_t call)
+{
+    const struct call *k = &m->calls[call];
+    struct table t = table_of(m, k->service);
+    const bool has_updated = k->kind == REQ_UPDATE && k->answer == ANS_OK && !statement_of(&t, k)->script;
+    if (t.plan->cleared == 0 || !has_updated || k->reply[REPLY_CHANGE] != CHANGE_FINISH)
+        return;
+    const uint32_t row = (uint32_t)k->reply[REPLY_ROW], cell = first_cell(&t, row) + t.plan->cleared - 1;
+    if (!is_one_of(&t, column_before(&t, row, t.plan->state), t.plan->done))
+        return;
+    struct cell_state *c = &m->cells[cell];
+    c->v = 0;
+    c->tag = TAG_NONE;
+    c->version++;
+    struct value f[V_SETS_FIELDS] = {[SETS_BY] = value_name(client_name(m, k->client)),
+                                     [SETS_VERSION] = value_int(c->version),
+                                     [SETS_START] = value_int(k->start)};
+    data_record(m, t.process, t.plan->name, V_SETS, m->p->cells[cell].name, f, V_SETS_FIELDS, k->line);
+    if (m->p->watched)
+        tables_changed(m);
 }
 
 /* The server takes no part in this, so it may be down or paused. */

@@ -92,6 +92,7 @@ uint32_t table_early_row(const struct table *t, uint16_t call);
 /* --- table_change.c --- */
 
 /* Updates, inserts or deletes the row, and answers the call. */
+void table_duplicated(struct m *m, uint16_t call); /* `duplicate clears` */
 void table_apply(struct table *t, uint16_t call, uint32_t row);
 /* The two halves of table_apply(), without the answer. A transaction defers the second to its commit. Both return false
  * if they did not complete. */

@@ -6,7 +6,8 @@
  *  2. Its slot lives while the client waits, a service works on it, or any copy of the request or answer travels,
  *     so neither a message nor a timer ever meets a slot that means something else.
  *  3. A service remembers what it answered (`answer`, `reply`): a repeated request is answered as the first
- *     was and changes nothing. `store ... forgets requests` is the option that does it again.
+ *     was and changes nothing. `store ... forgets requests` is the option that does it again, and
+ *     `duplicate clears` lets a table deliver a finished job again.
  *  4. Only `acquire`, `claim` and `keep` send again; the lease counts from the first sending.
  */
 #include "model/world/call.h"
@@ -261,6 +262,8 @@ void call_deliver(struct m *m, const struct message *msg)
     if (c->serving && !forgets)
         return;
     if (c->answer != ANS_NONE && !forgets) {
+        if (service_on(m, msg->to)->duplicated != NULL)
+            service_on(m, msg->to)->duplicated(m, msg->call);
         if (c->answer == ANS_QUEUED && !(c->flags & CALL_BLOCKED))
             service_on(m, msg->to)->again(m, msg->call);
         else

@@ -26,6 +26,8 @@ struct service {
     void (*data)(const struct copy *c); /* copies its data to or from a backup: see backup.h */
     /* A client that stands in line has sent its request again. NULL if the service has no line. */
     void (*again)(struct m *m, uint16_t call);
+    /* A request that it has answered arrives again. NULL: that changes nothing. */
+    void (*duplicated)(struct m *m, uint16_t call);
     /* A crash cancels timers, so a service that has timers sets them again at its restart. Else both are NULL. */
     void (*timer)(struct m *m, uint32_t slot, const struct timer *t);
     void (*restarted)(struct m *m, uint16_t service);

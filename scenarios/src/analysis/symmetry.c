@@ -19,7 +19,7 @@
 /* A clause or declaration that is not hashed here cannot tell two nodes apart, and a search would then miss runs. So
  * hash all that a new word adds to a case, or show that it cannot name a node. Only then raise this number. */
 #define COUNT_WORD(...) +1 /* NOLINT(bugprone-macro-parentheses) */
-static_assert(0 TOP_WORDS(COUNT_WORD) INNER_WORDS(COUNT_WORD) == 154, "symmetry.c has not seen a new word");
+static_assert(0 TOP_WORDS(COUNT_WORD) INNER_WORDS(COUNT_WORD) == 156, "symmetry.c has not seen a new word");
 
 struct swap {
     const struct compiled *c;

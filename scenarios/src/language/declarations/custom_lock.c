@@ -25,25 +25,33 @@ static void take_readers(struct compile *c, struct lock_plan *lock)
     lock->shares = 1;
 }
 
+static void take_unanswered(struct compile *c, struct lock_plan *lock)
+{
+    need_word(c, "fail");
+    lock->timeout_fails = 1;
+}
+
 static void take_options(struct compile *c, struct lock_plan *lock)
 {
-    static const char *const words[] = {"retry", "renew", "ttl"};
+    static const char *const words[] = {"retry", "renew", "ttl", "unanswered"};
     uint32_t seen = 0;
     while (!c->bad && c->t->kind != T_END) {
-        option_once(c, words, 3, &seen);
+        option_once(c, words, 4, &seen);
         if (take_word(c, "retry"))
             lock->retry = take_duration(c, 1);
         else if (take_word(c, "renew"))
             lock->renew = take_duration(c, 1);
         else if (take_word(c, "ttl"))
             lock->ttl = take_duration(c, 1);
+        else if (take_word(c, "unanswered"))
+            take_unanswered(c, lock);
         else if (take_word(c, "readers"))
             take_readers(c, lock);
         else if (at_word(c, "permits") || at_word(c, "reentrant"))
             complain(c, c->t, "a custom lock says this where it grants, as in 'hold for 30s %s'",
                      at_word(c, "permits") ? "permits 3" : "counted");
         else if (c->t->kind == T_WORD)
-            complain_unknown(c, c->t, "option of a custom lock", words, 3);
+            complain_unknown(c, c->t, "option of a custom lock", words, 4);
         else
             complain_expected(c, "'retry', 'renew' or 'ttl'");
     }

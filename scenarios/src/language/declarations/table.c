@@ -8,6 +8,7 @@
  *       in memory
  *       own next
  *       expire at COL
+ *       duplicate clears COL
  *
  * A table has the columns that its lines and the statements of programs name, and the rows that its lines
  * list or some program inserts. So the programs are looked through before any of them is compiled: the
@@ -396,6 +397,7 @@ struct table_line {
     const struct token *at;
     uint32_t seen;
     uint16_t number;
+    bool has_replicas; /* the server of its own name */
 };
 
 /* What the columns mean is read before the rows, wherever it stands. */
@@ -447,9 +449,26 @@ static void table_expire(struct compile *c, uint16_t table)
     c->out->model.watched = 1;
 }
 
+static void table_duplicate(struct compile *c, const struct table_line *l)
+{
+    struct table_plan *t = &c->tables.row[l->number];
+    const struct token *at = c->t++;
+    uint16_t column = NONE16;
+    if (t->cleared != 0)
+        complain(c, at, "this table has two 'duplicate' lines; remove one");
+    else if (t->kind != TABLE_QUEUE || l->at != NULL || l->has_replicas)
+        complain(c, at, "'duplicate clears' needs a table with 'as queue', and without 'at' or replicas");
+    need_word(c, "clears");
+    take_meaning(c, l->number, &column, TYPE_ANY);
+    if (!c->bad && (column == t->owner || column == t->token || column == t->state))
+        complain(c, c->t - 1, "this column already has a meaning; use another column");
+    statement_end(c);
+    t->cleared = (uint16_t)(1 + column);
+}
+
 static void row_line(struct compile *c, void *above)
 {
-    static const char *const words[] = {"as", "row", "at", "in", "own", "expire"};
+    static const char *const words[] = {"as", "row", "at", "in", "own", "expire", "duplicate"};
     const struct table_line *l = above;
     if (at_word(c, "row"))
         table_row(c, l->number);
@@ -459,10 +478,12 @@ static void row_line(struct compile *c, void *above)
         table_own_next(c, l->number);
     else if (at_word(c, "expire"))
         table_expire(c, l->number);
+    else if (at_word(c, "duplicate"))
+        table_duplicate(c, l);
     else if (c->t->kind != T_WORD)
         complain_expected(c, "'as' or 'row'");
     else if (!at_word(c, "as") && !at_word(c, "at"))
-        complain_unknown(c, c->t, "word below a table", words, 6);
+        complain_unknown(c, c->t, "word below a table", words, 7);
 }
 
 static void table_options(struct compile *c, struct table_line *l)
@@ -503,7 +524,7 @@ void declare_table(struct compile *c)
     uint32_t index = c->bad ? NONE32 : symbol_declare(c, name, name->text, SYM_TABLE, "table");
     if (index == NONE32)
         return;
-    struct table_line l = {.number = (uint16_t)c->tables.n};
+    struct table_line l = {.number = (uint16_t)c->tables.n, .has_replicas = symbol_at(c, index)->set != 0};
     *LIST_ADD(c->arena, &c->tables) = table_none(symbol_at(c, index)->name);
     if (!c->arena->failed)
         c->tables.row[l.number].lacks = line->lacks;

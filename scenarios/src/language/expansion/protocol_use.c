@@ -467,6 +467,9 @@ static void put_lock(struct expander *x, const struct instance *of)
     const struct binding *readers = binding_find(of->scope, "readers");
     if (readers != NULL && token_is(readers->value.first, "on"))
         put_text(x, "readers on");
+    const struct binding *unanswered = binding_find(of->scope, "unanswered");
+    if (unanswered != NULL && token_is(unanswered->value.first, "fail"))
+        put_text(x, "unanswered fail");
     if (!put_option(x, of, "ttl", "ttl"))
         put_option(x, of, "ttl", "lease");
     line_close(x);

@@ -209,6 +209,10 @@ static void set_names(struct compile *c)
     m->why_expired = name_of(c, "expired");
     m->why_operator = name_of(c, "operator");
     m->why_enqueued = name_of(c, "enqueued");
+    m->why_duplicate = NONE16;
+    for (uint32_t i = 0; i < c->tables.n; i++)
+        if (c->tables.row[i].cleared != 0)
+            m->why_duplicate = name_of(c, "duplicate");
 }
 
 static void set_sim(struct compile *c)
