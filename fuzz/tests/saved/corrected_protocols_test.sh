@@ -40,7 +40,7 @@ keeps queue sqs 'after w1 acquires orders/order-1: pause w1 for 1m'
 
 for release in 4284c17 b5ec8477; do
     released_library $release >library
-    for folder in "$released/$release"/systems/*; do
+    for folder in "$released/$release"/protocols/*; do
         system=${folder##*/}
         awk -v path="scenarios/systems/$system.fence" '/^==> / { wanted = $2 == path; next } wanted' library >system.fence
         rm -rf state && cp -R "$folder" state

@@ -308,7 +308,9 @@ bool protocols_read_released(struct scenario *s, const struct scenario *today, u
         const struct embedded_file *f = &released_protocols[i];
         const size_t length = strcspn(f->name, ".");
         const char *name = arena_text(&s->arena, f->name, length);
-        const unsigned long last = strtoul(f->name + length + 1, NULL, 10);
+        const char *digits = f->name + length + 1;
+        ASSERT(strlen(f->name) == length + 3);
+        const uint32_t last = (uint32_t)(10 * (digits[0] - '0') + (digits[1] - '0'));
         ASSERT(last >= 1 && last <= PROTOCOL_RELEASES);
         if (s->arena.failed || last < release || protocol_known(today, name) == NULL || protocol_known(s, name) != NULL)
             continue;

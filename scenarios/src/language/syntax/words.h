@@ -478,9 +478,9 @@
     X("custom", WORDS_LOCKS, 1, "lock NAME custom [retry D] [renew D] [ttl D]",                                        \
       "a lock whose steps you write below it; `ttl` only tells searches and rules how long its lease usually is",      \
       "lock mine custom retry 2s\n  to acquire: hold for 30s")                                                         \
-    X("unanswered fail", WORDS_LOCKS, 1, "lock NAME custom unanswered fail", \
-      "a timeout in `to acquire` fails the `acquire` step, which otherwise tries again", \
-      "lock mine custom unanswered fail\n  to acquire: hold for 30s") \
+    X("unanswered fail", WORDS_LOCKS, 1, "lock NAME custom unanswered fail",                                           \
+      "a timeout in `to acquire` fails the `acquire` step, which otherwise tries again",                               \
+      "lock mine custom unanswered fail\n  to acquire: hold for 30s")                                                  \
     X("to", WORDS_LOCKS, 1, "to acquire | renew | release: STEPS",                                                     \
       "the steps of a custom lock: one attempt, one renewal, and what runs at `release` and after a failed attempt",   \
       "lock mine custom\n  to acquire: hold for 30s\n  to renew: hold for 30s")                                        \
@@ -516,10 +516,10 @@
     X("expire at", WORDS_TABLES, 1, "expire at COL",                                                                   \
       "makes the server delete a row when its wall clock reaches the time in that column, as a TTL in Redis does",     \
       "table tasks\n  expire at ends\n  row 42 ends none")                                                             \
-    X("duplicate clears", WORDS_TABLES, 1, "duplicate clears COL", \
-      "if the statement that finished a job arrives twice, that column becomes `none`, so a claim can take the job again", \
-      "table tasks\n  as queue owner who until due done state = \"done\"\n  duplicate clears due\n" \
-      "  row 42 state \"ready\" who none due 0s") \
+    X("duplicate clears", WORDS_TABLES, 1, "duplicate clears COL",                                                     \
+      "if the update that finished a job arrives twice, the column becomes `none`, which a claim can ask for",         \
+      "table tasks\n  as queue owner who until due done state = \"done\"\n  duplicate clears due\n"                    \
+      "  row 42 state \"ready\" who none due 0s")                                                                      \
     X("first", WORDS_TABLES, 1, "read | update | delete first TABLE ... [where EXPR] [as NAME]",                       \
       "takes the first row that matches, or fails with `refused`",                                                     \
       "table tasks\n  row 42 state \"ready\" rank 1\nw2.two:\n  delete first tasks where rank > 0")                    \
