@@ -83,12 +83,15 @@ static struct node_locks locks_of_node(const struct m *m, uint16_t process)
 {
     struct node_locks locks = {0};
     uint16_t end;
-    for (uint16_t client = clients_of(m, process, &end); client < end; client++)
+    for (uint16_t client = clients_of(m, process, &end); client < end; client++) {
+        locks.has |= m->notes[client].unheard;
         for (uint64_t left = m->state->in_play; left != 0; left &= left - 1) {
             const struct holding *g = holding_of(m, client, lowest_bit(left));
             locks.has |= (uint64_t)g->held << lowest_bit(left);
             locks.had |= (uint64_t)g->ever << lowest_bit(left);
         }
+    }
+    locks.had |= locks.has;
     return locks;
 }
 
@@ -101,6 +104,28 @@ static bool thread_asks_for(const struct model_plan *p, uint16_t client, uint64_
         if (step_asks_for(p, &p->code[pc]) & locks)
             return true;
     return false;
+}
+
+/* A claim can take a row although its answer is lost. The thread learns of that from a later statement on that table:
+ * a second claim that only extends the grant, a renewal, or a read. */
+static void note_unheard_rows(struct m *m, uint16_t client, const struct instr *k)
+{
+    uint64_t *unheard = &m->notes[client].unheard;
+    for (const struct instr *part = k; part < step_parts_end(m->p, k); part++) {
+        if (!step_is(part, ON_ROW) || step_is_script(m->p, part) || m->p->tables[part->table].kind != TABLE_LOCK)
+            continue;
+        const bool says_own = part == k && k->row != NONE16 && k->op == OP_UPDATE && !statement_gives_up(m->p, k) &&
+                              (statement_claims(m->p, k) || statement_insists_on_own(m->p, k));
+        for (uint64_t left = statement_rows(m->p, part); left != 0; left &= left - 1) {
+            const uint16_t resource = lowest_bit(left);
+            const struct row_state *row = &m->rows[resource - row_resource(m->p, 0)];
+            const bool is_own = says_own || (row->held && client_process(m, row->holder) == client_process(m, client));
+            if (holding_of(m, client, resource)->held || (!is_own && !row->held))
+                *unheard &= ~(UINT64_C(1) << resource);
+            else if (is_own)
+                *unheard |= UINT64_C(1) << resource;
+        }
+    }
 }
 
 /* Notes a step of a lock's work that has succeeded without that lock. A thread that asks for the lock itself knows that
@@ -139,8 +164,11 @@ void notes_step_done(struct m *m, uint16_t client)
     bool again = n->failed_at == noted(m, client, c->pc);
     if (m->p->ran != NULL)
         m->p->ran[c->pc] |= RAN_DONE;
-    if (m->p->lock_work != NULL)
+    if (m->p->lock_work != NULL) {
+        if (step_is(client_instr(m, client), ON_ROW))
+            note_unheard_rows(m, client, client_instr(m, client));
         note_work_of_lock(m, client, c->pc);
+    }
     if (role & STEP_CHANGES && n->marks & BLOCK_GAVE_UP) { /* it may have written before its `if` */
         n->marks &= (uint8_t)~BLOCK_GAVE_UP;
         n->flags |= START_WROTE;
@@ -200,6 +228,8 @@ void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct 
     const struct instr *k = client_instr(m, client);
     uint16_t role = role_now(m, client);
     n->marks &= (uint8_t)~BLOCK_GAVE_UP;
+    if (n->unheard != 0 && e == ERR_REFUSED)
+        n->unheard &= ~step_asks_for(m->p, k);
     if (e == ERR_TIMEOUT || e == ERR_UNREACHABLE || e == ERR_LEASE_LOST || e == ERR_SIGTERM)
         note_unanswered(m, client);
     if (e == ERR_REFUSED && role & STEP_LAST_WRITE_WINS)
@@ -263,6 +293,7 @@ void notes_process_crashed(struct m *m, uint16_t process)
         note_unanswered(m, client);
         flags |= (uint8_t)(n->flags | (is_part_way(m, client) ? START_STOPPED : 0));
         n->changed_at = n->failed_at = n->marks = n->flags = 0;
+        n->unheard = 0;
         if (n->unlocked.kind != UNLOCKED_REFUSED)
             n->unlocked = (struct unlocked_work){0};
     }
@@ -282,8 +313,8 @@ void notes_digest(const struct m *m, uint16_t client, struct hasher *h)
     for (uint32_t i = 0; i < n->n_earlier && i < EARLIER_STARTS_MAX; i++)
         rest = rest << 8 | n->earlier[i];
     hash_words(h, (uint64_t)n->changed_at << 32 | n->failed_at, rest);
-    if (n->unlocked.kind != UNLOCKED_NEVER)
-        hash_word(h, (uint64_t)n->unlocked.lock << 16 | n->unlocked.kind);
+    if (n->unlocked.kind != UNLOCKED_NEVER || n->unheard != 0)
+        hash_words(h, (uint64_t)n->unlocked.lock << 16 | n->unlocked.kind, n->unheard);
 }
 
 struct worker_starts query_starts(struct sim *s, uint16_t process)

@@ -19,7 +19,8 @@ enum step_role {
     STEP_ENDS_ROUND = 8,      /* it leads back to `jump`; or it is an `exit` that is a usual part of the program */
     STEP_KEYLESS_EFFECT = 16,
     STEP_POLLS = 32,           /* it waits between two rounds of a loop */
-    STEP_LAST_WRITE_WINS = 64, /* as `set at t where at < t`, with a clock's reading. Its refusal is no failure */
+    STEP_LAST_WRITE_WINS = 64, /* as `set at t where at < t`, with a clock's reading, or `delete` if there is a
+                                  row. Its refusal is no failure */
     STEP_COMPENSATES = 128,    /* a write or side effect that only a failure leads to */
     /* An `if` that acts as a `require`: this branch skips the rest of the round's work, and no serial run takes it. */
     STEP_GIVES_UP_IF_TRUE = 256,

@@ -388,10 +388,25 @@ static struct question_words question_of_doubt(const struct design *d, enum doub
                                    subjects_of(d, CAVEAT_DEPLOY_ORDER))}};
     case DOUBT_UNNAMED:
         return (struct question_words){
-            .asks = PHRASE("does the real system have {}?", reason_gate_names(d->written, d->answer->unnamed_gates)),
+            .asks = PHRASE("does the real system have these safeguards: {}?", reason_gate_names(d->written, d->answer->unnamed_gates)),
             .ending = PHRASE("language 1 switches such safeguards on unasked, and the design is not safe without them"),
             .no = words_only("If it lacks one, write `without` and that name in the case."),
             .yes = with_line("If it has them, name them in the file with:", PHRASE("{fencepost} upgrade {}", d->o->file))};
+    case DOUBT_UNFINISHED:
+        return (struct question_words){
+            .asks = PHRASE("may a job be completed although its `work` in line {} was cut short?",
+                           d->answer->unfinished_work),
+            .ending = PHRASE("that happens after SIGTERM or an exception"),
+            .no = words_only("If that work must be done, let the handler give the job back."),
+            .yes = ignore_rule_answer("that work may be skipped", doubt_rule_name[DOUBT_SKIPPED])};
+    case DOUBT_HISTORY:
+        return (struct question_words){
+            .asks = PHRASE("may a read return an old value?"),
+            .ending = PHRASE("a replica can answer with one although the final data is right, and `check` does not see "
+                             "that"),
+            .no = with_line("If it may not, search for such a read with:",
+                            PHRASE("{fencepost} fuzz {} --find linearizable", d->o->file)),
+            .yes = ignore_rule_answer("it may", invariant_table[INV_LINEARIZABLE].name)};
     case DOUBT_ONE_RUN:
         return (struct question_words){
             .asks = PHRASE("must {} (not judged) hold under faults?", subjects_of(d, CAVEAT_OUTSIDE_RULE)),

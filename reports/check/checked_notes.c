@@ -155,14 +155,6 @@ static struct text untested_handler_text(const struct design *d, enum fault_kind
     return t;
 }
 
-static struct text unfinished_work_text(const struct design *d, enum fault_kind kind)
-{
-    const uint32_t line = design_unfinished_work(d, kind);
-    return PHRASE("[?A job was completed after [?SIGTERM|an exception] had interrupted its `work` in line {}. If that "
-                  "work must be done, let the handler give the job back.]",
-                  line != 0, kind == FAULT_DEPLOY, line);
-}
-
 void checked_remarks(struct text *t, const struct checked *k, const struct design *d, line_fn each)
 {
     each(t, k, checked_reduction(k, d));
@@ -171,8 +163,6 @@ void checked_remarks(struct text *t, const struct checked *k, const struct desig
     each(t, k, untested_handler_text(d, FAULT_DEPLOY));
     if (d->answer->never_threw == 0) /* else doubts_advice() names that `work` */
         each(t, k, untested_handler_text(d, FAULT_THROW));
-    each(t, k, unfinished_work_text(d, FAULT_DEPLOY));
-    each(t, k, unfinished_work_text(d, FAULT_THROW));
     if (d->answer->reached.mishaps & MISHAP_WORKERS_DIED)
         each(
             t, k,

@@ -10,6 +10,7 @@
 #include "fuzz/check/answer/doubts.h"
 #include "fuzz/check/answer/ranking.h"
 #include "fuzz/check/answer/requirements.h"
+#include "fuzz/check/answer/undone.h"
 #include "fuzz/check/answer/unjudged.h"
 #include "fuzz/check/answer/verdict.h"
 #include "fuzz/check/base/replay.h"
@@ -302,6 +303,7 @@ static uint32_t find_unnamed_gates(const struct design *d)
 static void describe_harmless_design(const struct design *d, struct answer *a)
 {
     a->unnamed_gates = find_unnamed_gates(d);
+    a->unfinished_work = design_unfinished_work(d);
     find_overdue_lines(d, a);
     find_unjudged_changes(d, a);
     a->doubts = find_doubts(d, a);

@@ -155,7 +155,7 @@ static bool has_jobs_with_one_end(const struct model_plan *p)
     return false;
 }
 
-uint32_t design_unfinished_work(const struct design *d, enum fault_kind kind)
+static uint32_t unfinished_work(const struct design *d, enum fault_kind kind)
 {
     if (!was_tried(d, kind) || !has_jobs_with_one_end(&d->c->model))
         return 0;
@@ -173,4 +173,10 @@ uint32_t design_unfinished_work(const struct design *d, enum fault_kind kind)
     }
     run_free(calm);
     return found;
+}
+
+uint32_t design_unfinished_work(const struct design *d)
+{
+    const uint32_t line = unfinished_work(d, FAULT_DEPLOY);
+    return line != 0 ? line : unfinished_work(d, FAULT_THROW);
 }

@@ -64,6 +64,7 @@ struct answer {
     struct search_reach reached;
     struct line_set never_ran; /* handlers and branches */
     uint32_t never_threw;      /* the line of a `work` whose handler is among these, but would catch an exception */
+    uint32_t unfinished_work;  /* the line of the `work` of DOUBT_UNFINISHED; 0: there is none */
     uint32_t unnamed_gates;    /* see DOUBT_UNNAMED */
     rule_set bugs;             /* the rules that this unsafe design should keep: see bugs_to_fix() */
     rule_set bugs_seen;        /* those that some run has violated, with or without harm */

@@ -30,7 +30,7 @@
 static struct ids main_loop_around(const struct model_plan *p, uint32_t pc)
 {
     struct ids loop = {pc, 0};
-    for (uint32_t end = pc; p->code[end].op != OP_END; end++) {
+    for (uint32_t end = pc; end < p->n_code && p->code[end].op != OP_END; end++) {
         if (!step_closes_loop(p->code, end) || p->code[end].jump > pc)
             continue;
         loop = (struct ids){p->code[end].jump, end - p->code[end].jump};

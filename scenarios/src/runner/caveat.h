@@ -66,6 +66,7 @@ enum caveat_kind {
     CAVEAT_DEPLOY_ORDER, /* its name is a deployed worker without a rival, which could stand for its new process */
     CAVEAT_ALIVE_FAILS,  /* see MISHAP_ALIVE_FAILS */
     CAVEAT_MANY_TURNS,   /* see MISHAP_TOO_MANY_TURNS */
+    CAVEAT_UNIQUE_ORDER, /* a program orders the values of `unique`, and only `check` varies that order */
     CAVEAT_KINDS
 };
 
