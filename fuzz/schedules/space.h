@@ -104,10 +104,10 @@ struct space {
         uint8_t kind, at_message;
         uint16_t victim, peer;
     } * families;
-    LIST(uint32_t) stored_last; /* the partitions and exceptions that earlier versions left out: see stored.c */
-    LIST(uint32_t) widened;     /* for each offer from `first_single` on, the one that strikes its whole server */
-    LIST(ns) lengths;           /* of the offers with KIND_HOLDS_UP, each once */
-    kind_set kinds;             /* bits of enum fault_kind on the menu */
+    LIST(uint32_t) stored_last;    /* the partitions and exceptions that earlier versions left out: see stored.c */
+    LIST(uint32_t) widened;        /* for each offer from `first_single` on, the one that strikes its whole server */
+    LIST(ns) lengths;              /* of the offers with KIND_HOLDS_UP, each once */
+    kind_set kinds;                /* bits of enum fault_kind on the menu */
     struct ids of_kind[FAULTS][2]; /* the spans of families in which it stands: of the frozen part, and of the rest */
     uint16_t *process_of;  /* by name: the process that a thread or process of this name is or belongs to, or NONE16 */
     uint16_t *role;        /* by process: the first worker that the file treats alike; NONE16: it is no worker */

@@ -68,7 +68,7 @@ static void add_unjudged(struct arena *arena, struct caveats *all, const struct 
     for (uint16_t i = 0; !sp->draws_starts && i < (uint16_t)sp->c.sim.n_processes; i++)
         in_written_order |= has_different_rival(sp, i) ? process_bit(i) : 0;
     caveats_add_orders(arena, all, sp, &c->model, in_written_order);
-    if (sp->c.model.flow->orders_uniques && c->model.unique_order == UNIQUE_SCATTERED)
+    if (sp->c.judge != NULL && result_scope(sp->c.judge)->orders_uniques && c->model.unique_order == UNIQUE_SCATTERED)
         caveats_add(arena, all, (struct caveat){CAVEAT_UNIQUE_ORDER, .name = "unique"});
     const struct result_scope *scope = target->wanted & RULES_OF_RESULTS ? result_scope(sp->c.judge) : NULL;
     if (scope != NULL && scope->has_places && scope->workers > RESULT_WORKERS_MAX)

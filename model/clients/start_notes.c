@@ -12,6 +12,7 @@
 
 #include "model/clients/client_part.h"
 #include "model/clients/custom_lock.h"
+#include "model/program/graph.h"
 #include "model/queries/entries.h"
 #include "model/queries/query.h"
 #include "model/tables/statement.h"
@@ -98,14 +99,6 @@ static struct node_locks locks_of_node(const struct m *m, uint16_t process)
 struct node_locks query_locks_of_node(struct sim *s, uint16_t process) { return locks_of_node(m_of(s), process); }
 struct unlocked_work query_unlocked_work(struct sim *s, uint16_t client) { return m_of(s)->notes[client].unlocked; }
 
-static bool thread_asks_for(const struct model_plan *p, uint16_t client, uint64_t locks)
-{
-    for (uint32_t pc = p->clients[client].code; pc < program_end(p, client); pc++)
-        if (step_asks_for(p, &p->code[pc]) & locks)
-            return true;
-    return false;
-}
-
 /* A claim can take a row although its answer is lost. The thread learns of that from a later statement on that table:
  * a second claim that only extends the grant, a renewal, or a read. */
 static void note_unheard_rows(struct m *m, uint16_t client, const struct instr *k)
@@ -128,8 +121,8 @@ static void note_unheard_rows(struct m *m, uint16_t client, const struct instr *
     }
 }
 
-/* Notes a step of a lock's work that has succeeded without that lock. A thread that asks for the lock itself knows that
- * it lacks it. Any other thread may only be slow to hear of a release, unless its node has never had the lock. */
+/* Notes a step of a lock's work that has succeeded without that lock. A thread whose node has had the lock may only be
+ * slow to hear of a release, unless it has just asked for the lock itself. */
 static void note_work_of_lock(struct m *m, uint16_t client, uint32_t pc)
 {
     const struct work_of_step *work = &m->p->lock_work->of_step[pc];
@@ -146,7 +139,7 @@ static void note_work_of_lock(struct m *m, uint16_t client, uint32_t pc)
                 *noted = (struct unlocked_work){0};
             continue;
         }
-        const bool is_refused = !(locks.had & family) || thread_asks_for(m->p, client, family);
+        const bool is_refused = !(locks.had & family) || m->notes[client].marks & ASKED_IN_VAIN;
         if (work->doubted >> lock & 1)
             m->inv.state->left_out = (struct assumed_lock){{m->p->code[pc].line}, lock, .is_missing = true};
         else if (is_refused && work->insists >> lock & 1)
@@ -167,6 +160,8 @@ void notes_step_done(struct m *m, uint16_t client)
     if (m->p->lock_work != NULL) {
         if (step_is(client_instr(m, client), ON_ROW))
             note_unheard_rows(m, client, client_instr(m, client));
+        if (n->marks & ASKED_IN_VAIN && step_asks_for(m->p, client_instr(m, client)) != 0)
+            n->marks &= (uint8_t)~ASKED_IN_VAIN;
         note_work_of_lock(m, client, c->pc);
     }
     if (role & STEP_CHANGES && n->marks & BLOCK_GAVE_UP) { /* it may have written before its `if` */
@@ -180,8 +175,10 @@ void notes_step_done(struct m *m, uint16_t client)
     }
     if (role & STEP_COMPENSATES)
         n->flags |= START_COMPENSATED;
-    if (role & STEP_CHANGES || again)
-        n->failed_at = n->marks = 0;
+    if (role & STEP_CHANGES || again) {
+        n->failed_at = 0;
+        n->marks &= ASKED_IN_VAIN;
+    }
     if (!step_is(client_instr(m, client), HAS_SIDE_EFFECT) || !acts_under_old_grant(m, client))
         return;
     if (role & STEP_KEYLESS_EFFECT && (c->last_job == 0 || is_lock(m->p, c->last_job - 1U)))
@@ -221,6 +218,18 @@ static bool is_turned_away(const struct m *m, uint16_t client, enum error e, boo
     return !judge_free(lock) && lock->holder.name != client_node(m, client);
 }
 
+/* The mark would only tell states apart, unless the node has had that lock before. */
+static void note_refusal(struct m *m, uint16_t client, enum error e)
+{
+    const uint64_t asked = step_asks_for(m->p, client_instr(m, client));
+    if (asked == 0)
+        return;
+    if (locks_of_node(m, client_process(m, client)).had & asked)
+        m->notes[client].marks |= ASKED_IN_VAIN;
+    if (e == ERR_REFUSED)
+        m->notes[client].unheard &= ~asked;
+}
+
 void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct handler *own,
                        const struct handler *wide)
 {
@@ -228,8 +237,8 @@ void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct 
     const struct instr *k = client_instr(m, client);
     uint16_t role = role_now(m, client);
     n->marks &= (uint8_t)~BLOCK_GAVE_UP;
-    if (n->unheard != 0 && e == ERR_REFUSED)
-        n->unheard &= ~step_asks_for(m->p, k);
+    if (m->p->lock_work != NULL)
+        note_refusal(m, client, e);
     if (e == ERR_TIMEOUT || e == ERR_UNREACHABLE || e == ERR_LEASE_LOST || e == ERR_SIGTERM)
         note_unanswered(m, client);
     if (e == ERR_REFUSED && role & STEP_LAST_WRITE_WINS)

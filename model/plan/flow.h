@@ -32,11 +32,11 @@ struct flow {
     const uint8_t *is_service;
     /* The case has a step or an operand that nobody has checked against the shortcuts. */
     bool has_unlisted;
-    bool absolute; /* it may matter what time it is, and not just how long ago things were */
-    bool opaque;   /* all that is asked of a `unique` is whether it equals another */
+    bool absolute;       /* it may matter what time it is, and not just how long ago things were */
+    bool opaque;         /* all that is asked of a `unique` is whether it equals another */
     bool orders_uniques; /* a program may sort, compare or compute with values of `unique`, or send one as a token */
-    bool scales;   /* something may grow faster or slower than the clocks */
-    bool apart;    /* threads that change no data cannot affect each other */
+    bool scales;         /* something may grow faster or slower than the clocks */
+    bool apart;          /* threads that change no data cannot affect each other */
     /* Programs read only their monotonic clocks, and no reading leaves its process. So only the age of a reading on its
      * own clock matters, and not how far a suspension has put that clock behind. */
     bool local;

@@ -126,7 +126,9 @@ COLD static void note_stale(struct judge *j, const struct record *r, const struc
                                 .node = judge_process(j, r->actor),
                                 .resource = j->m.state->service};
     const struct assumed_lock assumed = {
-        {x->assumed >> resource & 1 ? r->line : 0, writers_of(j, x->data)[resource].assumed_line}, (uint16_t)resource, false};
+        {x->assumed >> resource & 1 ? r->line : 0, writers_of(j, x->data)[resource].assumed_line},
+        (uint16_t)resource,
+        false};
     if (!x->for_node && rival == NONE16 && x->data < j->m.n_data) {
         struct invariant_state *state = j->m.state;
         const bool is_first = !(state->broken >> INV_NO_STALE_WRITE & 1);

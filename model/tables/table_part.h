@@ -134,7 +134,7 @@ void watches_crashed(struct m *m, uint16_t service);
 
 /* --- table_expiry.c --- */
 
-void expiry_update(const struct table *t); /* its rows, or their locks, may have changed */
+void expiry_update(const struct table *t);                  /* its rows, or their locks, may have changed */
 void expiry_forget(const struct table *t, bool loses_rows); /* before each write, and when the table loses its data */
 void expiry_timer(struct m *m, const struct timer *timer);
 

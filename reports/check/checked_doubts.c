@@ -388,10 +388,12 @@ static struct question_words question_of_doubt(const struct design *d, enum doub
                                    subjects_of(d, CAVEAT_DEPLOY_ORDER))}};
     case DOUBT_UNNAMED:
         return (struct question_words){
-            .asks = PHRASE("does the real system have these safeguards: {}?", reason_gate_names(d->written, d->answer->unnamed_gates)),
+            .asks = PHRASE("does the real system have these safeguards: {}?",
+                           reason_gate_names(d->written, d->answer->unnamed_gates)),
             .ending = PHRASE("language 1 switches such safeguards on unasked, and the design is not safe without them"),
             .no = words_only("If it lacks one, write `without` and that name in the case."),
-            .yes = with_line("If it has them, name them in the file with:", PHRASE("{fencepost} upgrade {}", d->o->file))};
+            .yes = with_line("If it has them, name them in the file with:",
+                             PHRASE("{fencepost} upgrade {}", d->o->file))};
     case DOUBT_UNFINISHED:
         return (struct question_words){
             .asks = PHRASE("may a job be completed although its `work` in line {} was cut short?",

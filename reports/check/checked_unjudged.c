@@ -32,7 +32,7 @@ static struct text what_is_asked(const struct design *d, const struct uncompared
     if (u->kind == UNCOMPARED_JOB_END)
         return PHRASE("does it matter which of its `done` values {:shown} ends with?", name);
     if (u->kind == UNCOMPARED_LEASE)
-        return PHRASE("is {:shown} the deadline of a lease?", name);
+        return PHRASE("is {:shown} a part of a lease?", name);
     if (u->kind == UNCOMPARED_KEYS)
         return PHRASE("does it matter which keys the rows of {:shown} get?", name);
     if (u->kind == UNCOMPARED_NOTE || s->is_saved || s->left_out == LEFT_VARIES)
@@ -158,11 +158,12 @@ static struct answer_words how_to_judge(const struct design *d, const struct unc
         return advice_for_grant(s);
     if (u->kind == UNCOMPARED_LEASE)
         return (struct answer_words){
-            PHRASE("If so, declare it below its table, with `as lock` or `as queue`. For example:"),
-            PHRASE("as lock owner COLUMN until {:shown}", strrchr(s->text, '.') + 1)};
+            PHRASE("If so, declare that below its table, with `as lock` or `as queue`, in this form:"),
+            PHRASE("as lock owner COLUMN until COLUMN")};
     if (u->kind == UNCOMPARED_KEYS)
-        return (struct answer_words){.words = PHRASE("If it matters, keep that key in a column too, and write what must "
-                                                     "be true of that column.")};
+        return (struct answer_words){
+            .words = PHRASE("If it matters, keep that key in a column too, and write what must "
+                            "be true of that column.")};
     if (s->is_saved || s->left_out == LEFT_VARIES)
         return requirement_answer("it matters", (struct text){0});
     const struct subject_change change = result_change_of(d->judge, u->subject);
@@ -187,7 +188,7 @@ static struct text why_unjudged(const struct design *d, const struct uncompared 
     if (u->kind == UNCOMPARED_EXPIRES)
         return PHRASE("a run goes on until its rows have expired, so neither `at end` nor the comparison sees it");
     if (u->kind == UNCOMPARED_LEASE)
-        return PHRASE("it looks like one, so the comparison leaves it out, with its owner and its counter");
+        return PHRASE("it looks like one, so the comparison leaves it out");
     if (u->kind == UNCOMPARED_KEYS)
         return PHRASE("they differ from run to run, so a wrong link to another table would go unnoticed");
     if (u->kind == UNCOMPARED_NOTE)
@@ -219,8 +220,9 @@ struct question_words unjudged_question(const struct design *d, const struct unc
         .ending = why_unjudged(d, u, &s),
         .no = how_to_judge(d, u, &s),
         .yes = {
-            PHRASE("If [?that lease need not be judged|it does not matter], add[? this line. Your requirements about it "
-                   "are still checked]:",
-                   u->kind == UNCOMPARED_LEASE, s.stated),
+            PHRASE(
+                "If [?that lease need not be judged|it does not matter], add[? this line. Your requirements about it "
+                "are still checked]:",
+                u->kind == UNCOMPARED_LEASE, s.stated),
             PHRASE("ignore {:shown}", (const char *)s.text)}};
 }

@@ -49,7 +49,7 @@ struct answer_words ignore_rule_answer(const char *if_so, const char *rule)
 
 /* --- conditions --------------------------------------------------------------------------------------------------- */
 
-static bool is_key_or_cell(struct result_place place) 
+static bool is_key_or_cell(struct result_place place)
 {
     return place.kind == PLACE_KEY || place.kind == PLACE_CELL || place.kind == PLACE_SAVED;
 }

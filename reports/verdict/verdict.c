@@ -270,7 +270,8 @@ struct text assumed_lock_text(const struct model_plan *p, struct assumed_lock a,
 struct text left_out_text(const struct model_plan *p, struct assumed_lock a)
 {
     if (a.is_missing)
-        return assumed_lock_text(p, a, "a worker without {lock} runs line {line} too. If that is meant, add `for none`");
+        return assumed_lock_text(p, a,
+                                 "a worker without {lock} runs line {line} too. If that is meant, add `for none`");
     return assumed_lock_text(p, a,
                              "an old holder overwrites newer data if {writes} under {lock}, but nothing in the file "
                              "shows that. If so, [add `{for}` there|let that thread read a `my.` variable that the "

@@ -84,17 +84,17 @@ struct fault_plan {
     int64_t amount;    /* delay, duplicate, slow, jump, slew: by how many ns. Drift: ppb. Restore: the backup's time */
     uint32_t ordinal;  /* message faults: the ordinal-th message from now on, from 1 */
     uint32_t line;
-    name_id text;      /* the printed form of what it does: groups, links. TAG_TEXT in the trace */
-    uint16_t all;      /* a `may` line that names nobody: it allows every target */
-    uint8_t spans;     /* slow: if a strike replaces its amount, it lasts so many times as long; 0: `duration` stays */
-    uint8_t sized;     /* enum fault_size: the number that a strike may replace; 0: its amount, or else its length */
-    uint8_t outage;    /* enum outage */
+    name_id text;   /* the printed form of what it does: groups, links. TAG_TEXT in the trace */
+    uint16_t all;   /* a `may` line that names nobody: it allows every target */
+    uint8_t spans;  /* slow: if a strike replaces its amount, it lasts so many times as long; 0: `duration` stays */
+    uint8_t sized;  /* enum fault_size: the number that a strike may replace; 0: its amount, or else its length */
+    uint8_t outage; /* enum outage */
     union {
         uint8_t overtaken;  /* delay: see sim_conn_give_up() */
         uint8_t stays_down; /* deploy: no new process starts */
     };
-    uint16_t what;     /* message faults: 1 + the name of the only kind of message that counts; 0: any */
-    uint16_t point;    /* HITS_POINT: which failure point */
+    uint16_t what;  /* message faults: 1 + the name of the only kind of message that counts; 0: any */
+    uint16_t point; /* HITS_POINT: which failure point */
     /* `whoever holds` compiles to consecutive faults, one for each possible victim. The first has their number in
      * `victims`, and injects the fault whose victim is the holder. The others do nothing when their own turn comes. */
     uint16_t holder_of; /* 1 + the model's resource; 0: it is no such fault */

@@ -51,7 +51,7 @@ struct requirement {
     uint32_t line;        /* the line that states it; 0: none */
     enum row row;         /* if it is broken: the most ordinary faults that are known to break it */
     const struct check_cell *example;
-    ns true_from;        /* of an `at end` line: the latest time after `until` at which it came true; 0: there is none */
+    ns true_from; /* of an `at end` line: the latest time after `until` at which it came true; 0: there is none */
     bool has_mixed_rows; /* of a table: some run ends with the right values, but in the wrong rows */
 };
 

@@ -252,7 +252,7 @@ uint32_t find_other_timings(struct space *written, struct timing out[TIMINGS_MAX
             if (!timing_is_written(&timing))
                 out[n++] = timing;
         }
-    if (written->c.model.flow->orders_uniques && written->c.model.unique_order == UNIQUE_SCATTERED) {
+    if (result_scope(written->c.judge)->orders_uniques && written->c.model.unique_order == UNIQUE_SCATTERED) {
         out[n++] = (struct timing){.unique_order = UNIQUE_RISING};
         out[n++] = (struct timing){.unique_order = UNIQUE_FALLING};
     }

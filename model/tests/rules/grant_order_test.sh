@@ -105,5 +105,5 @@ refused 'write db/x 1 for l for none' "'for' appears twice"
 refused 'update t/x set v 1 for none for l' "'for' appears twice"
 refused 'update t/x set v 1 for k' "unknown lock 'k'"
 refused 'fence db for none' "name a lock or job here"
-refused 'effect "mail" for none' "name a lock or job here"
+refused 'effect "mail" for none for l' "for"
 conclude

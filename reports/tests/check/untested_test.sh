@@ -24,9 +24,9 @@ says 'the valve is closed within 10s (closed), plus any time lost to faults'
 check "run names that excuse too" 0 run valve.fence --only 'at 1s: pause w for 3m' --json
 says '"excuses":["more-time"]'
 
-check "fuzz names the steps that drain-first holds back" 0 fuzz -j 1 -n 2000 \
-    "$tree/reports/tests/check/verdicts/hook-is-drained-by-default.fence"
-says 'lines 14 and 18 without the safeguard drain-first'
+check "fuzz finds a release that no case holds back" 1 fuzz -j 1 -n 2000 \
+    "$tree/reports/tests/check/verdicts/hook-releases-during-the-work.fence"
+says 'violates no-lost-update'
 
 design() { printf '%s\n' 'fencepost 2' "$@" >design.fence; }
 
@@ -53,8 +53,11 @@ check "a job that is completed needs no such line" 0 check design.fence -j 1
 says_not 'stay open'
 
 design 'store s replicas 2' 'node w r' 'w: write s/x 1' 'r: read s.2/x' 'may pause w up to 1s'
-check "check says that it does not judge reads of replicas" 0 check design.fence -j 1
-says 'linearizable (only `fuzz` checks it)'
+check "check asks about reads of replicas, which it does not judge" 4 check design.fence -j 1
+says 'one question: may a read return an old value?'
+check "the search that it offers finds such a read" 1 fuzz design.fence --find linearizable -j 1
+echo 'ignore rule linearizable' >>design.fence
+check "the line that it offers answers that question" 0 check design.fence -j 1
 
 design 'store db n 0' 'node a' 'until 5s' 'a:' '  repeat every 10s:' '    read db/n as n' '    write db/n n + 1' \
     '    if n * n = 900: effect "mail" key "1"' 'ignore db/n' 'may duplicate'

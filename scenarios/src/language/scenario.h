@@ -111,24 +111,24 @@ struct value_name {
 
 /* What keeps a design without harm from SAFE. The line `ignore rule NAME` confirms that it may happen. */
 enum doubt {
-    DOUBT_REPEATS,  /* a side effect or an increment happens once for each start of a program */
-    DOUBT_ENDING,   /* the requirements of the file accept an ending that no run without faults has */
-    DOUBT_DEADLOCK, /* a database ends a deadlock by failing a transaction, and nobody tries it again */
-    DOUBT_ORDER,    /* the result depends on which of two different requests comes last */
-    DOUBT_SKIPPED,  /* some work is never done, because a worker is turned away or ignores a failure */
-    DOUBT_LATE,     /* a side effect comes after its lock has gone to a worker that does something else */
-    DOUBT_EXCUSED,  /* a deadline is missed while a fault that never ends stops the work */
-    DOUBT_TOGETHER, /* a rule breaks without any fault, unless the nodes start as the file says */
-    DOUBT_POLLS,    /* a search has skipped idle polls, so their exact moments were only sampled */
-    DOUBT_ROUNDS,   /* a search has left out faults that begin or end in later rounds of an endless loop */
-    DOUBT_ROLLING,  /* see CAVEAT_DEPLOY_ORDER */
-    DOUBT_UNJUDGED, /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
-    DOUBT_ONE_RUN,  /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
-    DOUBT_MISREAD,  /* see CAVEAT_MISREAD. It has no such line either */
-    DOUBT_UNLINKED, /* a write would be stale if its thread acted for its node's lock. `for none` confirms it */
-    DOUBT_RANDOM,   /* see CAVEAT_RANDOM */
-    DOUBT_UNNAMED,  /* a file in language 1 does harm without the safeguards that it does not name */
-    DOUBT_HISTORY,  /* see CAVEAT_HISTORY. `ignore rule linearizable` confirms it */
+    DOUBT_REPEATS,    /* a side effect or an increment happens once for each start of a program */
+    DOUBT_ENDING,     /* the requirements of the file accept an ending that no run without faults has */
+    DOUBT_DEADLOCK,   /* a database ends a deadlock by failing a transaction, and nobody tries it again */
+    DOUBT_ORDER,      /* the result depends on which of two different requests comes last */
+    DOUBT_SKIPPED,    /* some work is never done, because a worker is turned away or ignores a failure */
+    DOUBT_LATE,       /* a side effect comes after its lock has gone to a worker that does something else */
+    DOUBT_EXCUSED,    /* a deadline is missed while a fault that never ends stops the work */
+    DOUBT_TOGETHER,   /* a rule breaks without any fault, unless the nodes start as the file says */
+    DOUBT_POLLS,      /* a search has skipped idle polls, so their exact moments were only sampled */
+    DOUBT_ROUNDS,     /* a search has left out faults that begin or end in later rounds of an endless loop */
+    DOUBT_ROLLING,    /* see CAVEAT_DEPLOY_ORDER */
+    DOUBT_UNJUDGED,   /* nothing judges some write or side effect. Its line is `ignore PLACE` instead */
+    DOUBT_ONE_RUN,    /* see CAVEAT_OUTSIDE_RULE. It has no line that confirms it */
+    DOUBT_MISREAD,    /* see CAVEAT_MISREAD. It has no such line either */
+    DOUBT_UNLINKED,   /* a write would be stale if its thread acted for its node's lock. `for none` confirms it */
+    DOUBT_RANDOM,     /* see CAVEAT_RANDOM */
+    DOUBT_UNNAMED,    /* a file in language 1 does harm without the safeguards that it does not name */
+    DOUBT_HISTORY,    /* see CAVEAT_HISTORY. `ignore rule linearizable` confirms it */
     DOUBT_UNFINISHED, /* a job is completed after its `work` was cut short. The line of DOUBT_SKIPPED confirms it */
     DOUBT_OLD_TERM,
     DOUBT_STARTS, /* see CAVEAT_OPEN_STARTS */

@@ -236,11 +236,13 @@ static bool loops_change(const struct result_judge *j)
 static void find_scope(struct result_judge *j)
 {
     struct result_scope *scope = &j->scope;
+    scope->orders_uniques = j->subjects.orders_uniques;
     for (uint32_t i = 0; i < j->subjects.n; i++) {
         const uint64_t component = j->subjects.component[i];
         if (j->subjects.left_out[i] == LEFT_IN) {
             scope->has_places = true;
-            scope->judges_whole_work |= !(component & j->of_peers) && (i < j->subjects.saved || i >= j->subjects.effects);
+            scope->judges_whole_work |= !(component & j->of_peers) &&
+                                        (i < j->subjects.saved || i >= j->subjects.effects);
         } else if (j->subjects.left_out[i] == LEFT_UNSETTLED) {
             j->endless |= component;
         }

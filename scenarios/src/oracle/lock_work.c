@@ -171,7 +171,8 @@ static void find_needs(struct result_judge *j, uint32_t client, const struct sig
     const struct model_plan *p = &j->c->model;
     const struct ids code = program_code(p, client);
     const uint64_t own = locks_asked_in(j, code);
-    const uint64_t known = with_families(&j->lock_work, own | (p->usage.follows == NULL ? 0 : p->usage.follows[client]));
+    const uint64_t known = with_families(&j->lock_work,
+                                         own | (p->usage.follows == NULL ? 0 : p->usage.follows[client]));
     for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
         const struct instr *step = &p->code[pc];
         struct step_as_work *as_work = &j->as_work[pc];

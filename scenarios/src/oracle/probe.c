@@ -90,12 +90,17 @@ static void watch_changes(struct result_judge *j, ns duration, struct history *h
 
 #define ANY_SUBJECT NONE32
 
+static bool is_saved_by_protocol(const struct subjects *subjects, uint32_t subject)
+{
+    return is_saved_subject(subjects, subject) && subjects->left_out[subject] == LEFT_UNWRITTEN;
+}
+
 static bool user_step_writes(const struct subjects *subjects, uint32_t pc, uint32_t subject)
 {
     if (!subjects->of_user[pc])
         return false;
     for (struct written written = {0}; next_written(subjects, &subjects->p->code[pc], &written);)
-        if (subject == ANY_SUBJECT || written.subject == subject)
+        if (subject == ANY_SUBJECT ? !is_saved_by_protocol(subjects, written.subject) : written.subject == subject)
             return true;
     return false;
 }

@@ -121,10 +121,11 @@ struct subjects {
     const struct model_plan *p;
     const struct flow *flow;
     uint32_t columns, tables, queues, saved, effects, n; /* the first subject of each kind; registers begin at 0 */
-    struct source *source;      /* by subject: of its values; for a table or side effect, of its keys */
-    struct link *links;         /* scratch space for links.c; NULL: no subject has generated values */
-    uint64_t keeps_expired;     /* the tables whose expired rows are part of results */
-    uint8_t *entries;           /* by `my.` variable: how many it stands for, if it is the first of an indexed one */
+    struct source *source; /* by subject: of its values; for a table or side effect, of its keys */
+    struct link *links;    /* scratch space for links.c; NULL: no subject has generated values */
+    bool orders_uniques; /* as in struct flow, which cannot tell the keys of a store or the fields of a message apart */
+    uint64_t keeps_expired; /* the tables whose expired rows are part of results */
+    uint8_t *entries;       /* by `my.` variable: how many it stands for, if it is the first of an indexed one */
     LIST(name_id) effect;
     uint8_t *left_out, *traits; /* by subject: an enum left_out, and bits of enum subject_trait */
     uint8_t *ignored;           /* by subject: `ignore` names it, even if it belongs to a lock or job */
@@ -423,13 +424,13 @@ struct result_judge {
     uint64_t endless;                    /* the components in which some place is LEFT_UNSETTLED */
     uint64_t uses_wall;                  /* the processes on whose machines the wall clock can affect a run */
     struct lock_work lock_work;
-    struct sighting *sightings; /* by instruction: what the trial runs of lock_work.c have seen */
-    struct step_as_work *as_work;        /* by instruction */
-    ns longest_jump;                     /* the largest jump of a wall clock among the case's faults */
-    struct observer plain;               /* it plays runs without faults */
-    struct observer settled, later;      /* the judged run once its result is final; a probe that continues either */
-    struct excused *excused;             /* where the judged run notes its excuses */
-    bool has_unknown_line;               /* a trial for a false `at end` line met a limit, since the last verdict */
+    struct sighting *sightings;     /* by instruction: what the trial runs of lock_work.c have seen */
+    struct step_as_work *as_work;   /* by instruction */
+    ns longest_jump;                /* the largest jump of a wall clock among the case's faults */
+    struct observer plain;          /* it plays runs without faults */
+    struct observer settled, later; /* the judged run once its result is final; a probe that continues either */
+    struct excused *excused;        /* where the judged run notes its excuses */
+    bool has_unknown_line;          /* a trial for a false `at end` line met a limit, since the last verdict */
     struct result got, recovered, scratch[2], calm, at_start;
     struct endings endings;     /* of all verdicts so far */
     struct other_ending ending; /* the first that the latest verdict has noted, if it `has_ending` */

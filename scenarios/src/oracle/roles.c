@@ -23,9 +23,9 @@
 static bool write_counts_as_change(enum left_out left_out)
 {
     switch (left_out) {
-    case LEFT_IN:                 /* it is compared */
-    case LEFT_LEASE:              /* the owner or the end of a lease */
-    case LEFT_VARIES:             /* times and tokens */
+    case LEFT_IN:     /* it is compared */
+    case LEFT_LEASE:  /* the owner or the end of a lease */
+    case LEFT_VARIES: /* times and tokens */
     case LEFT_FENCE:
     case LEFT_PEERS: return true; /* data of nodes that cannot run serially */
     default: return false;        /* it is ignored, never settles, or only a handler or a protocol writes it */

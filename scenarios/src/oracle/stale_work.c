@@ -50,7 +50,10 @@ static bool holds_lock(const struct watch *w, uint16_t lock, uint16_t process)
     return is_leadership(w->p, lock) ? query_believes(w->sim, lock, process) : query_holds(w->sim, lock, process);
 }
 
-static uint32_t permits(const struct watch *w) { return is_semaphore(w->p, w->lock) ? w->p->locks[w->lock].permits : 1; }
+static uint32_t permits(const struct watch *w)
+{
+    return is_semaphore(w->p, w->lock) ? w->p->locks[w->lock].permits : 1;
+}
 
 /* --- the suspects ------------------------------------------------------------------------------------------------- */
 
@@ -236,7 +239,8 @@ static enum watch_outcome watch_period(const struct watch *w, struct observer *c
         w->node[process].rival = NONE16;
     }
     copy->done_by = NONE16;
-    note_event(w, copy); /* who waits for ever has no events, so the first look finds the work and the second the rivals */
+    note_event(w,
+               copy); /* who waits for ever has no events, so the first look finds the work and the second the rivals */
     do {
         note_event(w, copy);
         if (copy->done_by != NONE16 && !keep_suspects(w))

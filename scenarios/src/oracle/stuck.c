@@ -154,7 +154,7 @@ bool place_is_down(const struct result_judge *j, struct sim *sim, struct result_
     if (place.kind == PLACE_EFFECT || place.kind == PLACE_JOB || place.kind == PLACE_SAVED)
         return false;
     const uint16_t service = place_is_in_store(place) ? plan->stores[plan->registers[place.index].store].service
-                                                     : plan->tables[place.index].service;
+                                                      : plan->tables[place.index].service;
     const uint16_t set = set_of_service(plan, service);
     if (set != NONE16)
         return count_running(plan, sim, set).primaries == 0;

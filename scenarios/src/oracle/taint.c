@@ -95,7 +95,10 @@ static struct source of_constant(const struct expr_op *op)
     return op->tag == TAG_INT ? (struct source){SOURCE_NUMBER, 0} : plain;
 }
 
-static bool is_one_duration(struct source source) { return source.kind == SOURCE_DURATION && source.detail != NS_NEVER; }
+static bool is_one_duration(struct source source)
+{
+    return source.kind == SOURCE_DURATION && source.detail != NS_NEVER;
+}
 
 static struct source of_operator(enum expr_code code, struct source a, struct source b)
 {
@@ -112,6 +115,13 @@ static struct source of_operator(enum expr_code code, struct source a, struct so
     if (source_varies(a) || source_varies(b))
         return mixed;
     return join(join(a, b), (struct source){SOURCE_NUMBER, NUMBER_COMPUTED});
+}
+
+/* Notes a use of the value that may depend on its order. */
+static void note_order(const struct taint *t, struct source source)
+{
+    const bool is_unique = source.kind == SOURCE_GENERATED && source.detail == GENERATOR_UNIQUE;
+    t->all->orders_uniques |= is_unique || source.kind == SOURCE_MIXED;
 }
 
 static struct source of_expr(const struct taint *t, uint32_t expr);
@@ -141,16 +151,24 @@ static struct source of_operand(const struct taint *t, const struct expr_op *op)
     }
 }
 
-/* What stands inside a `some`, `no` or `count` is a condition, and taints nothing. */
+/* A `some`, `no` or `count` is a condition, and taints nothing. */
 static struct source of_expr(const struct taint *t, uint32_t expr)
 {
     struct source stack[EXPR_STACK + 1] = {0};
-    uint32_t n = 0;
+    uint16_t scanned[SCANS_MAX] = {0};
+    uint32_t n = 0, depth = 0;
     for (; expr != NONE32 && t->all->p->exprs[expr].code != EX_END; expr++) {
-        if (t->all->p->exprs[expr].code == EX_SCAN)
-            expr += (uint32_t)t->all->p->exprs[expr].imm;
         const struct expr_op *op = &t->all->p->exprs[expr];
-        if (is_operand(op) || op->code == EX_SCAN_END) {
+        if (op->code == EX_SCAN) {
+            ASSERT(depth < SCANS_MAX);
+            scanned[depth++] = op->arg;
+        } else if (op->code == EX_SCAN_END) {
+            ASSERT(depth > 0 && n > 0);
+            depth--;
+            stack[n - 1] = plain;
+        } else if (op->code == EX_SCAN_COLUMN) {
+            stack[n++] = of_column(t, scanned[op->imm], op->arg);
+        } else if (is_operand(op)) {
             stack[n++] = of_operand(t, op);
         } else if (is_unary(op)) {
             ASSERT(n > 0);
@@ -161,6 +179,10 @@ static struct source of_expr(const struct taint *t, uint32_t expr)
         } else {
             ASSERT(n > 1);
             n--;
+            if (op->code != EX_EQ && op->code != EX_NE && op->code != EX_ENTRY) {
+                note_order(t, stack[n - 1]);
+                note_order(t, stack[n]);
+            }
             stack[n - 1] = of_operator(op->code, stack[n - 1], stack[n]);
         }
     }
@@ -186,6 +208,9 @@ static void taint_statement(struct taint *t, const struct instr *step)
         spread(t, keys, of_inserted_key(t, step));
     for (uint32_t i = statement->sets.first; i < statement->sets.first + statement->sets.n; i++)
         spread(t, column_source(t, step->table, plan->sets[i].column), of_expr(t, plan->sets[i].expr));
+    (void)of_expr(t, statement->where);
+    if (statement->by != NONE16)
+        note_order(t, of_column(t, step->table, statement->by));
     if (step->var == NONE16)
         return;
 
@@ -231,6 +256,10 @@ static void taint_variables(struct taint *t, const struct instr *step)
 static void taint_step(struct taint *t, const struct instr *step)
 {
     t->step = step;
+    if (step_is(step, TESTS))
+        (void)of_expr(t, step->expr);
+    if (step->flags & WRITE_TOKEN_EXPR && step_is(step, ON_REGISTER))
+        note_order(t, of_expr(t, step->any_expr));
     if (step_is(step, ON_ROW)) {
         taint_statement(t, step);
     } else if (step_is(step, ON_REGISTER)) {
@@ -307,27 +336,37 @@ static bool takes_lease(const struct taint *t, const struct instr *step)
     return table->kind != TABLE_PLAIN && statement_claims(plan, step);
 }
 
+static bool is_owner(const struct taint *t, const struct instr *step, uint32_t column)
+{
+    const struct source source = *column_source(t, step->table, column);
+    const bool is_unique = source.kind == SOURCE_GENERATED && source.detail == GENERATOR_UNIQUE;
+    return is_unique || is_me(t->all->p, step, statement_sets(t->all->p, step, column));
+}
+
 /* Leaves out the deadline, an owner that is `me` or `unique`, and a counter of grants or attempts. Such a counter is a
- * token, so it is a further source of taint. */
+ * token. A deadline without either of them is only a time, such as the due date of a task. */
 static void leave_out_lease_columns(struct taint *t, const struct instr *step)
 {
     const struct model_plan *plan = t->all->p;
     const struct table_plan *table = &plan->tables[step->table];
+    uint64_t of_lease = 0, plain_times = 0;
     for (uint32_t column = 0; column < table->columns; column++) {
         const uint32_t expr = statement_sets(plan, step, column);
         /* For example, the row of an account may hold both its lock and its balance. */
         const bool is_data_of_user = plan->columns[table->first_column + column].data_beside_grant;
         if (expr == NONE32 || is_data_of_user)
             continue;
-        const uint32_t subject = subject_of_column(t->all, step->table, column);
         const bool is_counter = is_increment(plan, expr, column);
-        const bool is_owner = is_me(plan, step, expr) || (column_source(t, step->table, column)->kind == SOURCE_GENERATED &&
-                                                           column_source(t, step->table, column)->detail == GENERATOR_UNIQUE);
-        const bool is_of_lease = is_counter || is_owner || is_deadline(t, step->table, column);
-        if (is_of_lease && t->all->left_out[subject] == LEFT_IN)
-            t->all->left_out[subject] = LEFT_LEASE;
-        if (is_counter)
-            t->is_counter[subject] = true;
+        t->is_counter[subject_of_column(t->all, step->table, column)] |= is_counter;
+        if (is_counter || is_owner(t, step, column) || is_deadline(t, step->table, column))
+            of_lease |= UINT64_C(1) << column;
+        if (column_source(t, step->table, column)->kind == SOURCE_STAMP)
+            plain_times |= UINT64_C(1) << column;
+    }
+    for (uint64_t left = of_lease & ~plain_times ? of_lease : 0; left != 0; left &= left - 1) {
+        uint8_t *left_out = &t->all->left_out[subject_of_column(t->all, step->table, lowest_bit(left))];
+        if (*left_out == LEFT_IN)
+            *left_out = LEFT_LEASE;
     }
 }
 
@@ -415,6 +454,7 @@ void leave_out_varying(struct arena *arena, struct subjects *subjects)
             note_varying(subjects, subject);
         has_links |= subjects->source[subject].kind == SOURCE_GENERATED;
     }
+    subjects->orders_uniques &= subjects->flow->orders_uniques;
     if (has_links)
         subjects->links = arena_alloc(arena, result_capacity(subjects) * sizeof *subjects->links);
     for (uint32_t table = 0; table < plan->n_tables; table++)

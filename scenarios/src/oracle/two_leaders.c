@@ -13,7 +13,7 @@
 /* A grace period is generous, so that a slow but correct election is not blamed. */
 #define GRACE_TIMERS 10             /* it lasts so many times the longest timer of the file, */
 #define GRACE_LEAST (60 * NS_PER_S) /* and at least this long */
-#define AHEAD_EVENTS 100000         /* two_leaders_persist() also ends after so many events, as with very fast heartbeats */
+#define AHEAD_EVENTS 100000 /* two_leaders_persist() also ends after so many events, as with very fast heartbeats */
 
 ns grace_period(const struct flow *flow)
 {

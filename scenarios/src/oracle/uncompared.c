@@ -75,12 +75,26 @@ static bool is_guessed_lease(const struct subjects *subjects, uint32_t subject)
     return subjects->left_out[subject] == LEFT_LEASE && is_in_plain_table(subjects, subject);
 }
 
-/* One `ignore` line confirms the whole lease. */
-static bool lease_is_confirmed(const struct subjects *subjects, uint32_t table)
+/* It may as well be data, such as the number of orders that were billed. So it has a question of its own. */
+static bool is_guessed_counter(const struct subjects *subjects, uint32_t subject)
 {
+    return is_guessed_lease(subjects, subject) && subjects->source[subject].kind == SOURCE_TOKEN;
+}
+
+static bool holds_times(const struct subjects *subjects, uint32_t subject)
+{
+    return subjects->source[subject].kind == SOURCE_STAMP || subjects->source[subject].kind == SOURCE_MIXED;
+}
+
+/* An `ignore` line for the deadline of a lease also covers its owner. */
+static bool lease_is_confirmed(const struct subjects *subjects, uint32_t part)
+{
+    if (!is_guessed_lease(subjects, part) || is_guessed_counter(subjects, part))
+        return false;
+    const uint32_t table = table_of_subject(subjects, part);
     for (uint32_t column = 0; column < subjects->p->tables[table].columns; column++) {
         const uint32_t subject = subject_of_column(subjects, table, column);
-        if (subjects->ignored[subject] && source_varies(subjects->source[subject]))
+        if (subjects->ignored[subject] && holds_times(subjects, subject))
             return true;
     }
     return false;
@@ -172,10 +186,11 @@ static bool needs_no_judge(const struct result_judge *j, const struct instr *ste
         return true;
     if (subjects->left_out[subject] == LEFT_FENCE)
         return true;
-    if (subject_expires(subjects, subject) && subjects->read_midway[subject]) /* a requirement reads it while it is there */
+    if (subject_expires(subjects, subject) &&
+        subjects->read_midway[subject]) /* a requirement reads it while it is there */
         return true;
     if (is_guessed_lease(subjects, subject))
-        return is_table_subject(subjects, subject) || lease_is_confirmed(subjects, table_of_subject(subjects, subject));
+        return is_table_subject(subjects, subject) || lease_is_confirmed(subjects, subject);
     if (is_saved_subject(subjects, subject))
         return subjects->left_out[subject] == LEFT_UNWRITTEN || has_requirement(subjects, subject);
     if (!belongs_to_grant(subjects, subject))
@@ -218,7 +233,7 @@ static bool may_repeat(const struct result_judge *j, const struct instr *step, s
 {
     const struct subjects *subjects = &j->subjects;
     const enum left_out why = (enum left_out)subjects->left_out[written.subject];
-    if (is_guessed_lease(subjects, written.subject))
+    if (is_guessed_lease(subjects, written.subject) && !is_guessed_counter(subjects, written.subject))
         return false;
     if (belongs_to_grant(subjects, written.subject))
         return !has_requirement(subjects, written.subject);
@@ -242,7 +257,7 @@ static enum uncompared_kind kind_of(const struct subjects *subjects, uint32_t su
     if (keys_may_link_tables(subjects, subject))
         return UNCOMPARED_KEYS;
     if (is_guessed_lease(subjects, subject))
-        return UNCOMPARED_LEASE;
+        return is_guessed_counter(subjects, subject) ? UNCOMPARED_STEP : UNCOMPARED_LEASE;
     if (subject_notes_grant(subjects, subject))
         return UNCOMPARED_NOTE;
     return belongs_to_grant(subjects, subject) ? UNCOMPARED_IN_GRANT : UNCOMPARED_STEP;
@@ -268,10 +283,8 @@ bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompa
         if (is_judged || needs_no_judge(j, step, written.subject))
             continue;
         /* A question about a lease names its deadline. */
-        const bool is_deadline = is_guessed_lease(subjects, written.subject) &&
-                                 subjects->source[written.subject].kind != SOURCE_TOKEN &&
-                                 source_varies(subjects->source[written.subject]);
-        if (out->subject == NONE32 || (is_deadline && out->kind == UNCOMPARED_LEASE))
+        const bool is_deadline = is_guessed_lease(subjects, written.subject) && holds_times(subjects, written.subject);
+        if (out->subject == NONE32 || (is_deadline && is_guessed_lease(subjects, out->subject)))
             *out = (struct uncompared){.subject = written.subject,
                                        .may_be_missing = true,
                                        .one_may_be_missing = true,
@@ -279,7 +292,8 @@ bool result_uncompared(const struct result_judge *j, uint32_t pc, struct uncompa
                                        .kind = kind_of(subjects, written.subject)};
     }
     /* A requirement that misses the step may only miss its other columns. */
-    out->needs_own_requirement = is_partly_compared && out->subject != NONE32 && !has_requirement(subjects, out->subject);
+    out->needs_own_requirement = is_partly_compared && out->subject != NONE32 &&
+                                 !has_requirement(subjects, out->subject);
     return out->subject != NONE32;
 }
 
@@ -331,8 +345,7 @@ enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject)
     const bool is_lease_column = subjects->left_out[subject] == LEFT_LEASE && is_column_subject(subjects, subject);
     if (subjects->ignored[subject])
         return UNSEEN_NONE;
-    if (is_lease_column ? !is_guessed_lease(subjects, subject) || !lease_is_confirmed(subjects, table_of_subject(subjects, subject))
-                        : subject_notes_grant(subjects, subject))
+    if ((is_lease_column && !lease_is_confirmed(subjects, subject)) || subject_notes_grant(subjects, subject))
         return UNSEEN_NOTE;
     if (is_reported_as_expiring(subjects, subject))
         return UNSEEN_EXPIRES;

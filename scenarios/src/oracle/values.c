@@ -108,7 +108,8 @@ struct reading {
 static void add_link(struct reading *r, uint32_t subject, struct value value, struct link link)
 {
     const struct source source = r->subjects->source[subject];
-    if (source.kind != SOURCE_GENERATED || value.tag != TAG_INT || !(r->subjects->component[subject] & ~r->subjects->hidden))
+    if (source.kind != SOURCE_GENERATED || value.tag != TAG_INT ||
+        !(r->subjects->component[subject] & ~r->subjects->hidden))
         return;
     link.value = value.v;
     link.generator = source.detail;
@@ -201,7 +202,8 @@ static void read_cells(struct reading *r, struct found_row row, struct table_has
         if (row.is_temporary && subject_expires(subjects, subject))
             continue;
         const struct value exact = row.has_expired ? query_expired_cell(r->sim, cell) : query_cell(r->sim, cell);
-        const struct value initial = {plan->cells[cell].v, column + 1 == table->expiry ? TAG_NONE : plan->cells[cell].tag};
+        const struct value initial = {plan->cells[cell].v,
+                                      column + 1 == table->expiry ? TAG_NONE : plan->cells[cell].tag};
         const struct value value = with_placeholder(subjects->source[subject], exact, initial);
         if (value.tag == TAG_NONE)
             continue;
@@ -211,7 +213,8 @@ static void read_cells(struct reading *r, struct found_row row, struct table_has
             put(r->result, place_of(PLACE_CELL, index, column, row.key), value);
         if (keys_vary || subjects->links != NULL)
             of_values += cell_hash(column, value);
-        add_link(r, subject, exact, (struct link){.place = place_of(PLACE_LINKS, index, column, none), .row = row.number});
+        add_link(r, subject, exact,
+                 (struct link){.place = place_of(PLACE_LINKS, index, column, none), .row = row.number});
     }
 
     uint64_t of_key = plan->rows[row.number].listed ? row.number + 1 : 0; /* a row that the file lists keeps its key */

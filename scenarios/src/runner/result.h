@@ -211,6 +211,7 @@ struct result_scope {
     bool has_saved_effort;               /* some result was not compared, because of EFFORT_LOW */
     bool judges_whole_work;              /* some of the places are not those of peers */
     bool loops_change;                   /* a loop that keeps no run going can make a change */
+    bool orders_uniques;                 /* a program may depend on the order of the values of `unique` */
     bool keeps_lock_in_loop;             /* a worker that runs alone works on for ever without asking again */
     rule_set excusable;                  /* the rules that some run may be excused for */
     ns settle;                           /* after so long without a change, none is to come */
@@ -301,9 +302,9 @@ enum uncompared_kind {
 /* A write or side effect that the comparison does not judge in full. */
 struct uncompared {
     uint32_t subject;
-    bool may_be_missing;     /* the comparison would not notice if it never happened, */
-    bool one_may_be_missing; /* or if only one of several did not */
-    bool may_repeat;         /* neither the comparison nor a rule would notice if it happened too often */
+    bool may_be_missing;        /* the comparison would not notice if it never happened, */
+    bool one_may_be_missing;    /* or if only one of several did not */
+    bool may_repeat;            /* neither the comparison nor a rule would notice if it happened too often */
     bool needs_own_requirement; /* its step also writes compared data, and no requirement reads this subject */
     enum uncompared_kind kind;
 };

@@ -254,8 +254,10 @@ silent
 leases "'on lease-lost' only in the case without lease-check" 'fencepost 2;case a with lease-check;case b' '  work 1s' \
     '  [b] on lease-lost: stop'
 complains "$dead"
-leases "'on lease-lost' that drain-first can cause" 'fencepost 2;case a' '  write db 2 for vip' "$lost"
+leases "'on lease-lost' that drain-first can cause" 'fencepost 2;case a with drain-first' '  write db 2 for vip' "$lost"
 silent
+leases "the same, if the case does not name it" 'fencepost 2;case a' '  write db 2 for vip' "$lost"
+complains "$dead"
 leases "'on lease-lost' that 'raise' causes" 'fencepost 2;case a' '  raise lease-lost' '  on lease-lost: go on'
 silent
 leases "'on lease-lost' with another error" 'fencepost 2;case a' '  write db 2' '  on lease-lost, timeout: stop'

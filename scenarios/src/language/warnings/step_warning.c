@@ -109,7 +109,8 @@ static bool any_step_may_lose_lease(const struct compile *c)
 /* drain-first stops a step that names a lock which has been released. */
 static bool may_come_after_release(const struct compile *c, const struct instr *k)
 {
-    return c->out->model.drains && has_gate(c, GATE_DRAIN_FIRST) && (k->op == OP_CHECK || k->for_lock != NONE16 || k->for_var != NONE16);
+    return c->out->model.drains && has_gate(c, GATE_DRAIN_FIRST) &&
+           (k->op == OP_CHECK || k->for_lock != NONE16 || k->for_var != NONE16);
 }
 
 static void warn_of_loss_handler(struct compile *c, struct ids handlers, bool may_run)
