@@ -14,5 +14,6 @@ property agreement 1000
 property vary 20
 property additions 20
 property leases 24
+property mutated_writes 20
 property shrinking 900
 conclude
