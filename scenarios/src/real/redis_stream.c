@@ -134,7 +134,25 @@ static const unsigned char *find_word(const struct item *script, const unsigned 
     return NULL;
 }
 
-/* Looks at each redis.call() and redis.pcall(). A script has only read if each names a reading command in quotes. */
+/* Whether the call of this command changes data each time that the script runs. `arguments` is behind its name. */
+static bool always_writes(const struct item *script, const struct item *command, const unsigned char *arguments)
+{
+    static const char *const branches[] = {"and", "or", "return", "for", "while", "repeat", "function", "--"};
+    for (size_t i = 0; i < sizeof branches / sizeof *branches; i++) {
+        const unsigned char *branch = find_word(script, script->text, branches[i]);
+        if (branch != NULL && branch < arguments)
+            return false;
+    }
+    uint32_t commas = 0; /* a third argument of SET may be a condition, such as NX */
+    for (; arguments < script->text + script->length && *arguments != ')' && *arguments != '('; arguments++)
+        commas += *arguments == ',';
+    const bool is_plain_set = item_is(command, "set") && commas == 2 && arguments < script->text + script->length &&
+                              *arguments == ')';
+    return is_plain_set || item_is(command, "hset|incr|incrby|lpush|rpush");
+}
+
+/* Looks at each redis.call() and redis.pcall(). A script has only read if each names a reading command in quotes. If its
+ * only write comes before its first `if`, it has made that change whatever it answers. */
 static enum change change_of_script(const struct item *script)
 {
     const unsigned char *end = script->text + script->length, *first_test = find_word(script, script->text, "if");
@@ -152,12 +170,21 @@ static enum change change_of_script(const struct item *script)
         if (closes == NULL)
             continue;
         const struct item name = {.text = quote + 1, .length = (size_t)(closes - quote) - 1};
-        if (item_is(&name, messages))
-            change = CHANGE_NO_BYTES;
-        else if (!item_is(&name, redis_reads))
-            return first_test != NULL && at < first_test ? CHANGE_UNGUARDED : CHANGE_TRIED;
         has_calls = true;
+        if (item_is(&name, messages)) {
+            change = change == CHANGE_NONE ? CHANGE_NO_BYTES : change;
+        } else if (!item_is(&name, redis_reads)) {
+            if (change == CHANGE_MADE) /* the first write may only count attempts */
+                return CHANGE_UNGUARDED;
+            if (first_test == NULL || at > first_test)
+                return CHANGE_TRIED;
+            if (!always_writes(script, &name, closes))
+                return CHANGE_UNGUARDED;
+            change = CHANGE_MADE;
+        }
     }
+    if (change == CHANGE_MADE && is_unclear)
+        return CHANGE_UNGUARDED;
     return has_calls && !is_unclear ? change : CHANGE_UNKNOWN;
 }
 

@@ -7,7 +7,8 @@
  *
  *  1. It has changed nothing, or was rolled back before the line.
  *  2. It came before the line in which the node announced this token, so it is the claim or earlier.
- *  3. It is a heartbeat: another thread makes such operations at a fixed interval, and the printing thread slept.
+ *  3. It is a heartbeat: another thread makes such operations at a fixed interval, and the printing thread slept,
+ *     or the operation only renews an expiry.
  *  4. The file rules it out, with `by "TEXT"` or `by last change`.
  *
  * Tasks of one process can have several writes in flight, so a candidate may also lie before the window:
@@ -244,7 +245,8 @@ static bool may_be_delegated(const struct matcher *x, const struct window *windo
     while (next < printed && next->thread != printed->thread)
         next++;
     const bool has_slept = next->slept != 0 && next->slept < o->ends;
-    return !(has_slept && is_heartbeat(x, o)) && !reports_itself(x, o->event, false);
+    const bool only_renews = o->event->protocol == PROTOCOL_REDIS && real_begins_with(o->text, "expire|pexpire");
+    return !((has_slept || only_renews) && is_heartbeat(x, o)) && !reports_itself(x, o->event, false);
 }
 
 /* --- tallies ------------------------------------------------------------------------------------------------- */

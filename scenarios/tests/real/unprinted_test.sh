@@ -103,9 +103,14 @@ if has_packages_for deposit; then
     }
     pause='after n1 prints "got token": pause n1 for 30s'
     scripted 'a script that checks first has refused' 0 'no harm' check-first '' "$pause"
-    scripted 'one that writes first may not have' 4 'its script writes before its first `if`' write-first '' "$pause"
+    scripted 'one that writes first has not' 1 'the store shows a change' write-first '' "$pause"
+    scripted 'one that has another write first may not have' 4 'its script writes before its first `if`' count-first \
+        '' "$pause"
     sed -n 's/.*add `\(ignore change .*\)`.*/\1/p' out >>p.fence
     check 'the offered line answers that' 0 run --real p.fence
+    plays 'a renewal beside an event loop is not the write' 1 'n1 wrote with token 1' 'server db runs redis' \
+        'node n1 n2 runs "/usr/bin/python3 renewing.py"' 'line "got token" means claim by last change' \
+        'line "wrote with token" means write' 'before n1 sends "SET state": pause n1 for 30s'
     pause='after n1 sends "FCALL write": pause n1 for 30s'
     scripted 'a function that only reads is not the write' 0 'no harm' function 'by last change' "$pause"
     scripted 'unless it may call a helper' 4 'was not judged' helper 'by last change' "$pause"

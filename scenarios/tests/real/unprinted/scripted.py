@@ -7,6 +7,8 @@ import redis
 
 CHECK = "if redis.call('GET','epoch') ~= ARGV[1] then return 0 end"
 WRITE = "redis.call('SET','state',ARGV[1])"
+SCRIPTS = {"check-first": f"{CHECK} {WRITE}", "write-first": f"{WRITE} {CHECK}",
+           "count-first": f"redis.call('INCR','attempts') {CHECK} {WRITE}"}
 LIBRARY = f"""#!lua name=l
 redis.register_function('write', function(KEYS, ARGV) {CHECK} {WRITE} return 1 end)
 redis.register_function('peek', function() return redis.call('GET','epoch') end)"""
@@ -25,5 +27,5 @@ if sys.argv[1] in ("function", "helper"):
     r.fcall("peek", 0)
 else:
     time.sleep(5)
-    ok = r.eval(f"{WRITE} {CHECK} return 1" if sys.argv[1] == "write-first" else f"{CHECK} {WRITE} return 1", 0, token)
+    ok = r.eval(f"{SCRIPTS[sys.argv[1]]} return 1", 0, token)
 print("wrote with token" if ok else "refused with token", token, flush=True)
