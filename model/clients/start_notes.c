@@ -111,14 +111,30 @@ static void note_unheard_rows(struct m *m, uint16_t client, const struct instr *
                               (statement_claims(m->p, k) || statement_insists_on_own(m->p, k));
         for (uint64_t left = statement_rows(m->p, part); left != 0; left &= left - 1) {
             const uint16_t resource = lowest_bit(left);
+            const uint64_t bit = left & -left;
             const struct row_state *row = &m->rows[resource - row_resource(m->p, 0)];
             const bool is_own = says_own || (row->held && client_process(m, row->holder) == client_process(m, client));
             if (holding_of(m, client, resource)->held || (!is_own && !row->held))
-                *unheard &= ~(UINT64_C(1) << resource);
+                *unheard &= ~bit;
             else if (is_own)
-                *unheard |= UINT64_C(1) << resource;
+                *unheard |= bit;
         }
     }
+}
+
+/* A loop that ends is over when the oracle looks for stale work, so the run itself counts its stale rounds. */
+static void count_stale_round(struct m *m, uint16_t client, uint32_t pc)
+{
+    struct unlocked_work *noted = &m->notes[client].unlocked;
+    const uint16_t lock = m->p->code[pc].for_lock;
+    uint16_t rival = 0;
+    while (rival < m->p->sim->n_processes && process_name(m, rival) != m->inv.locks[lock].holder.name)
+        rival++;
+    if (!query_went_to_another(m->s, lock, client_process(m, client)) || rival == m->p->sim->n_processes ||
+        !(locks_of_node(m, rival).has >> lock & 1))
+        noted->rounds = 0;
+    else if (++noted->rounds == m->p->lock_work->of_step[pc].rounds)
+        *noted = (struct unlocked_work){pc, (uint8_t)lock, UNLOCKED_TOO_LONG, .rival = rival};
 }
 
 /* Notes a step of a lock's work that has succeeded without that lock. A thread whose node has had the lock may only be
@@ -127,25 +143,29 @@ static void note_work_of_lock(struct m *m, uint16_t client, uint32_t pc)
 {
     const struct work_of_step *work = &m->p->lock_work->of_step[pc];
     struct unlocked_work *noted = &m->notes[client].unlocked;
-    if (work->needs == 0 || noted->kind == UNLOCKED_REFUSED)
+    if (work->rounds != 0 && noted->kind < UNLOCKED_REFUSED)
+        count_stale_round(m, client, pc);
+    if (work->needs == 0 || noted->kind >= UNLOCKED_REFUSED)
         return;
     const struct node_locks locks = locks_of_node(m, client_process(m, client));
     const bool has_other_lock = locks.has & ~work->seen_with & m->p->lock_work->asked;
     for (uint64_t left = work->needs; left != 0 && noted->kind != UNLOCKED_REFUSED; left &= left - 1) {
-        const uint16_t lock = lowest_bit(left);
+        const uint8_t lock = (uint8_t)lowest_bit(left);
         const uint64_t family = m->p->lock_work->family[lock];
-        if (has_other_lock || locks.has & family) {
+        const bool asked_in_vain = m->notes[client].marks & ASKED_IN_VAIN;
+        const uint64_t will_do = asked_in_vain && work->of_this_round ? UINT64_C(1) << lock : family;
+        if (has_other_lock || locks.has & will_do) {
             if (noted->lock == lock)
-                *noted = (struct unlocked_work){0};
+                *noted = (struct unlocked_work){.rounds = noted->rounds};
             continue;
         }
-        const bool is_refused = !(locks.had & family) || m->notes[client].marks & ASKED_IN_VAIN;
+        const bool is_refused = !(locks.had & family) || asked_in_vain;
         if (work->doubted >> lock & 1)
             m->inv.state->left_out = (struct assumed_lock){{m->p->code[pc].line}, lock, .is_missing = true};
         else if (is_refused && work->insists >> lock & 1)
-            *noted = (struct unlocked_work){pc, lock, UNLOCKED_REFUSED};
+            *noted = (struct unlocked_work){pc, lock, UNLOCKED_REFUSED, {0}};
         else if (locks.had >> lock & 1 || !(locks.had & family))
-            *noted = (struct unlocked_work){pc, lock, UNLOCKED_FOR_NOW};
+            *noted = (struct unlocked_work){pc, lock, UNLOCKED_FOR_NOW, {noted->rounds}};
     }
 }
 
@@ -218,13 +238,13 @@ static bool is_turned_away(const struct m *m, uint16_t client, enum error e, boo
     return !judge_free(lock) && lock->holder.name != client_node(m, client);
 }
 
-/* The mark would only tell states apart, unless the node has had that lock before. */
+/* The mark would only tell states apart, unless the node has had a lock of that family before. */
 static void note_refusal(struct m *m, uint16_t client, enum error e)
 {
     const uint64_t asked = step_asks_for(m->p, client_instr(m, client));
     if (asked == 0)
         return;
-    if (locks_of_node(m, client_process(m, client)).had & asked)
+    if (locks_of_node(m, client_process(m, client)).had & m->p->lock_work->family[lowest_bit(asked)])
         m->notes[client].marks |= ASKED_IN_VAIN;
     if (e == ERR_REFUSED)
         m->notes[client].unheard &= ~asked;
@@ -303,7 +323,7 @@ void notes_process_crashed(struct m *m, uint16_t process)
         flags |= (uint8_t)(n->flags | (is_part_way(m, client) ? START_STOPPED : 0));
         n->changed_at = n->failed_at = n->marks = n->flags = 0;
         n->unheard = 0;
-        if (n->unlocked.kind != UNLOCKED_REFUSED)
+        if (n->unlocked.kind < UNLOCKED_REFUSED)
             n->unlocked = (struct unlocked_work){0};
     }
     struct start_notes *n = &m->notes[first];
@@ -322,8 +342,9 @@ void notes_digest(const struct m *m, uint16_t client, struct hasher *h)
     for (uint32_t i = 0; i < n->n_earlier && i < EARLIER_STARTS_MAX; i++)
         rest = rest << 8 | n->earlier[i];
     hash_words(h, (uint64_t)n->changed_at << 32 | n->failed_at, rest);
-    if (n->unlocked.kind != UNLOCKED_NEVER || n->unheard != 0)
-        hash_words(h, (uint64_t)n->unlocked.lock << 16 | n->unlocked.kind, n->unheard);
+    if (n->unlocked.kind != UNLOCKED_NEVER || n->unlocked.rounds != 0 || n->unheard != 0)
+        hash_words(h, (uint64_t)n->unlocked.rounds << 16 | (uint64_t)n->unlocked.lock << 8 | n->unlocked.kind,
+                   n->unheard);
 }
 
 struct worker_starts query_starts(struct sim *s, uint16_t process)

@@ -33,6 +33,8 @@ struct work_of_step {
     uint64_t seen_with; /* all that its node had at such a time */
     uint64_t insists;   /* of `needs`: to take the step without the lock is harm at once */
     uint64_t doubted;   /* of `needs`: the step may as well be meant for every worker */
+    uint16_t rounds;    /* to repeat the step so often while the lock is another's takes too long; 0: no limit */
+    bool of_this_round; /* its round has just asked for one lock of a family, and no other of them will do */
 };
 struct lock_work {
     const struct work_of_step *of_step; /* by instruction */
@@ -44,13 +46,18 @@ struct lock_work {
 enum unlocked_kind {
     UNLOCKED_NEVER,
     UNLOCKED_FOR_NOW, /* that is no harm unless it goes on for long, as with a request that was already under way */
-    UNLOCKED_REFUSED  /* the worker has not got the lock */
+    UNLOCKED_REFUSED, /* the worker has not got the lock. This and the next are harm, and stay */
+    UNLOCKED_TOO_LONG /* see `rounds` in struct work_of_step */
 };
 /* A thread has done a lock's work while its node did not have the lock. */
 struct unlocked_work {
     uint32_t pc;
-    uint16_t lock;
-    uint16_t kind; /* enum unlocked_kind */
+    uint8_t lock;
+    uint8_t kind; /* enum unlocked_kind */
+    union {
+        uint16_t rounds; /* so far */
+        uint16_t rival;  /* UNLOCKED_TOO_LONG: the process that has the lock */
+    };
 };
 
 /* What has happened in one start of a worker. */

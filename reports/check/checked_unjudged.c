@@ -151,9 +151,7 @@ static struct answer_words how_to_judge(const struct design *d, const struct unc
 {
     const struct model_plan *p = &d->c->model;
     if (u->kind == UNCOMPARED_EXPIRES)
-        return (struct answer_words){
-            PHRASE("If it matters, check the design without `expire at`, or add a line in this form:"),
-            PHRASE("always: expect CONDITION")};
+        return (struct answer_words){.words = PHRASE("If it matters, check the design without `expire at`.")};
     if (u->kind == UNCOMPARED_IN_GRANT || u->kind == UNCOMPARED_NOTE)
         return advice_for_grant(s);
     if (u->kind == UNCOMPARED_LEASE)

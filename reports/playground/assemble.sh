@@ -26,24 +26,23 @@ without_comments() {
         sed 's/^ *//; s|\([;,{}]\) */\* [^*]*\*/$|\1|; s|/\*\* @type {[^*]*} \*/ ||g'
 }
 
-# Base 85 needs five characters for four bytes, which makes the page 6 % smaller than base 64 does. The digits are the
-# characters from "(" on, with "~" in place of "<", which could end the element.
-base85() {
+# Base 91 needs two characters for 13 bits, which makes the page 7 % smaller than base 64 does. The digits are the
+# characters from "#" on, with "~" in place of "<", which could end the element. The low bits come first.
+base91() {
     od -An -v -tu1 | awk '
-        function put(   i, group) {
-            for (i = 0; i < 5; i++) { group = digit[word % 85] group; word = int(word / 85) }
-            printf "%s%s", group, (++groups % 800 ? "" : "\n")
-            bytes = 0
+        function put(   group) {
+            group = word % 8192; word = int(word / 8192); bits -= 13
+            printf "%s%s%s", digit[group % 91], digit[int(group / 91)], (++groups % 2000 ? "" : "\n")
         }
-        BEGIN { for (i = 0; i < 85; i++) digit[i] = sprintf("%c", 40 + i); digit[20] = "~" }
-        { for (f = 1; f <= NF; f++) { word = word * 256 + $f; if (++bytes == 4) put() } }
-        END { if (bytes) { word *= 256 ^ (4 - bytes); put() } }'
+        BEGIN { for (i = 0; i < 91; i++) digit[i] = sprintf("%c", 35 + i); digit[25] = "~" }
+        { for (f = 1; f <= NF; f++) { word += $f * 2 ^ bits; bits += 8; if (bits >= 13) put() } }
+        END { if (bits > 0) put() }'
 }
 
 packed() { # ID FILE
     gzip -9n <"$2" >"$out.gz"
     echo "<script type=\"text/plain\" id=\"$1\" data-bytes=\"$(wc -c <"$out.gz" | tr -d ' ')\">"
-    base85 <"$out.gz"
+    base91 <"$out.gz"
     echo
     echo '</script>'
 }

@@ -9,17 +9,19 @@ const THREAD_BYTES_MAX = 64 << 20;
 /** @type {Promise<{compiled: WebAssembly.Module, script: string}> | null} */
 let loadedProgram = null;
 
-/** @param {string} id  of an element that assemble.sh filled with base 85 @returns {Promise<ArrayBuffer>} */
+/** @param {string} id  of an element that assemble.sh filled with base 91 @returns {Promise<ArrayBuffer>} */
 async function unpackElement(id) {
   if (!globalThis.DecompressionStream) throw new Error("This browser is too old for the playground. Use one from 2023 or later.");
   const element = document.getElementById(id), digits = element.textContent.replace(/\n/g, "").replace(/~/g, "<");
-  const words = new DataView(new ArrayBuffer(digits.length / 5 * 4));
-  for (let group = 0; group < digits.length / 5; group++) {
-    let word = 0;
-    for (let i = 0; i < 5; i++) word = word * 85 + digits.charCodeAt(5 * group + i) - 40;
-    words.setUint32(4 * group, word);
+  const bytes = new Uint8Array(Number(element.dataset.bytes));
+  for (let i = 0, at = 0, word = 0, bits = 0; i < bytes.length; i++, word >>= 8, bits -= 8) {
+    if (bits < 8) {
+      word |= (digits.charCodeAt(at) - 35 + 91 * (digits.charCodeAt(at + 1) - 35)) << bits;
+      at += 2;
+      bits += 13;
+    }
+    bytes[i] = word;
   }
-  const bytes = new Uint8Array(words.buffer, 0, Number(element.dataset.bytes));
   return new Response(new Response(bytes).body.pipeThrough(new globalThis.DecompressionStream("gzip"))).arrayBuffer();
 }
 

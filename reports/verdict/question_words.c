@@ -57,6 +57,11 @@ static bool is_count_of_rows(struct result_place place)
 {
     return place.kind == PLACE_ROWS || place.kind == PLACE_COUNT;
 }
+/* A result has such a place, but it is gone when an `at end` line looks. */
+static bool expires(const struct model_plan *p, struct result_place place)
+{
+    return (place.kind == PLACE_CELL || is_count_of_rows(place)) && p->tables[place.index].expiry != 0;
+}
 static bool values_differ(struct value a, struct value b) { return a.tag != b.tag || a.v != b.v; }
 
 /* A result leaves out a count that is 0. */
@@ -83,7 +88,7 @@ struct text changed_condition(const struct model_plan *p, struct result_pair x)
 
 struct text equality_condition(const struct model_plan *p, struct result_place place, struct value v)
 {
-    if (!is_key_or_cell(place) || v.tag == TAG_NS)
+    if (!is_key_or_cell(place) || v.tag == TAG_NS || expires(p, place))
         return (struct text){0};
     return PHRASE("{} = {}", result_place_text(p, place), literal(p, place, v));
 }
@@ -112,6 +117,11 @@ static bool keeps_sum(const struct two_places *two, struct value a, struct value
 static bool changes_both_or_none(const struct two_places *two, struct value a, struct value b)
 {
     return values_differ(a, two->first[0]) == values_differ(b, two->first[1]);
+}
+
+static bool changes_second(const struct two_places *two, struct value, struct value b)
+{
+    return values_differ(b, two->first[1]);
 }
 
 static bool ends_otherwise(const struct two_places *two, struct value a, struct value b)
@@ -153,6 +163,12 @@ static bool is_transfer(struct result_judge *j, const struct two_places *two)
 static struct text whole_work_condition(const struct model_plan *p, struct result_judge *j,
                                         const struct two_places *two)
 {
+    if (expires(p, two->place[1]))
+        return (struct text){0};
+    if (expires(p, two->place[0]))
+        return has_condition(j, two->place[1]) && tells_apart(j, two, changes_second)
+                   ? changed_condition(p, (struct result_pair){two->place[1], .b = two->first[1]})
+                   : (struct text){0};
     if (is_transfer(j, two))
         return PHRASE("{} + {} = {}", result_place_text(p, two->place[0]), result_place_text(p, two->place[1]),
                       two->first[0].v + two->first[1].v);

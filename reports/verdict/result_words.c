@@ -87,7 +87,7 @@ static struct text difference(const struct model_plan *p, const struct result_pa
 {
     struct text place = result_place_text(p, d->place), got = result_value_text(p, d->place, d->a);
     if (d->place.kind == PLACE_LINKS)
-        return PHRASE("the generated values in {} link other places than without faults", place);
+        return PHRASE("{} shares its values with other places than without faults", place);
     if (d->place.kind == PLACE_KEY || d->place.kind == PLACE_CELL || d->place.kind == PLACE_SAVED)
         return PHRASE("{} ends as {}, not {}", place, got, result_value_text(p, d->place, d->b));
     if (d->place.kind == PLACE_ROW_CONTENTS)
@@ -155,6 +155,9 @@ struct text result_sentence(const struct run *r)
                       "add `for none` there",
                       p->sim, v->asker, v->about, v->line);
     case RESULT_STALE_WORK:
+        if (v->line != 0)
+            return PHRASE("{:name} and {:name} both work for {:name} in line {}, long after one of them has lost it",
+                          p->sim, v->leaders[0], v->leaders[1], v->about, v->line);
         if (p->leadership == 0)
             return PHRASE("too many workers go on under {:name} for ever, among them {:name} and {:name}. Each must "
                           "stop when it loses the lock, or release it when it is done",

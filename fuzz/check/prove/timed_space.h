@@ -11,8 +11,8 @@
  * `last_start` is the file's own end, or later if some step has not run by then. Further rounds of a loop need no
  * faults of their own.
  *
- * All changes are `start`, `net`, `unique`, `until` and `limit rows` lines that are added to the file, so `--only` can replay
- * them. Words:
+ * All changes are `start`, `net`, `unique`, `until` and `limit rows` lines that are added to the file, so `--only` can
+ * replay them. Words:
  *
  *     space      a compiled design, with the menu of faults that a search may add. An *offer* is one fault of the menu
  *     row        `enum row` is a kind of fault, and a *cell* is its verdict. `limit rows` is about database tables

@@ -25,7 +25,7 @@ SCRIPTED = [
     "wall w1 jumps +5s", "wall w1 w2 jumps -1h",
     "clock w1 drifts +20%", "clock w1 drifts -200000ppm", "clock w1 slews -2s over 5s",
     "slow db by 2s", "slow db by 2s for 3s", "slow w1 -> db by 900ms for 2s", "slow w1 - db by 900ms for 2s",
-    "deploy w1", "deploy w1 within 100ms", "throw w1",
+    "deploy w1", "deploy w1 within 100ms", "deploy w1 without restart", "throw w1",
     "hang-disk w1", "hang-disk w1 for 3s", "slow-disk w1 by 2s", "slow-disk w1 by 2s for 3s",
     "stretch w1 -> w2 #1 to 50ms", "stretch w1 #1 to 2s", "stretch all", "stretch all 1s..2s #1",
 ]

@@ -24,6 +24,7 @@ for file in "$library"/*.fence; do
     consul) cases='calm switched crashed waits tries' ;; # its client gives up at the first error
     celery) more='prefetch off acks late' ;;
     etcd | lock-server | shedlock) more='ttl 30s' ;;
+    redisson) more='unanswered resend' ;; # the designs do not handle an `acquire` that times out
     redis-zset) more='permits 1' ;;
     kafka-group) more='partitions 2' ;; # one for each worker
     sidekiq) more='fetch super' ;;

@@ -29,12 +29,11 @@ END
 
 row() { grep -c "^  $1  " out; }
 
-check "without a handler for them, neither fault is tried, and the answer suggests one" 0 check work-never-throws.fence -v
-says "To try that, add \`may also throw\`."
-if [ "$(row 'a deployment')$(row 'work throws an exception')" = 00 ]; then good; else bad "has their rows"; fi
-{ cat work-never-throws.fence && echo 'may also throw'; } >asked.fence
-check "the suggested line finds the bug" 1 check asked.fence
+check "an \`on failure\` that can catch an exception makes a search try one" 1 check work-never-throws.fence
 says "one exception in a job"
+{ cat work-never-throws.fence && echo 'may not throw'; } >refused.fence
+check "with \`may not throw\`, and no handler for SIGTERM, neither fault is tried" 0 check refused.fence -v
+if [ "$(row 'a deployment')" = 0 ] && ! grep -q '^  work throws an exception  .*safe' out; then good; else bad "has their rows"; fi
 sed 's/^    on failure:$/    on exception:/' work-never-throws.fence >handled.fence
 check "an \`on exception\` alone makes a search try it" 1 check handled.fence
 says "one exception in a job"

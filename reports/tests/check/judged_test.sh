@@ -54,6 +54,13 @@ answers "the death for good of the only sender is excused, as that of any last s
 design 'table runs' '  row a done none' '  row b done none' 'node w' 'w:' '  update runs/a set done now' \
     '  update runs/b set done now' 'at end: expect runs/a.done != none' 'may drop'
 sed 's/may drop/may duplicate/' design.fence >repeated.fence
+check "plain times are compared, so a line about one row leaves nothing open" 0 check repeated.fence
+says_not 'Not compared'
+with_peer() { # the writes of w are no longer compared, because it needs another node
+    sed -i 's/^node w$/node w p\np:\n  receive "go"\n  send w "ok"/; s/^w:$/w:\n  send p "go"\n  receive "ok"/' design.fence
+}
+with_peer
+sed 's/may drop/may duplicate/' design.fence >repeated.fence
 check "a line about one row does not judge its whole column" 4 check repeated.fence
 says 'runs.done is written every time'
 follow 'at end'
@@ -61,7 +68,8 @@ answers "the advised line judges both rows" 1
 last_of_many() { # ROUNDS of two writes to row a, and the last line of the program
     design 'table runs' '  row a done none' '  row b done none' 'node w' 'w:' '  let began = wall' "  for i in 1..$1:" \
         '    update runs/a set done began' '    update runs/a set done began' "$2" \
-        'at end: expect runs/a.done != none' 'may pause' 'at most 1 faults'
+        'at end: expect runs/a.done != none' 'may pause' 'at most 1 faults' 'ignore rule any-start-time'
+    with_peer
 }
 last_of_many 20 '  update runs/b set done began'
 answers "a write that nothing judges is found after 40 others" 4
@@ -102,11 +110,11 @@ linked() { # the key of the second row
         'b:' '  acquire l' '  release l' 'may pause a up to 1s'
 }
 linked '[g.token]'
-answers "the answer says that a key which may link two tables is not compared" 4
-says 'which rows of `log` and `pay` share a key'
+answers "a key that may link two tables is not compared, so it is a question" 4
+says 'does it matter which keys the rows of pay get?'
 linked ann
 answers "but not if only one table has such keys" 0
-says_not 'share a key'
+says_not 'which keys'
 
 # --- long files
 

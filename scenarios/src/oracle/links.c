@@ -11,7 +11,8 @@
  * place by its column and the other contents of its row. A second round adds the names of the row's other values. Two
  * states that differ only in how their values are numbered get the same hash.
  *
- * Each generator gets one entry, because two sequences can give the same number by chance.
+ * Each generator gets one entry, because two sequences can give the same number by chance. A time or token that a
+ * program writes to several places (`copy_of`) has a generator of its own.
  */
 #include "scenarios/src/oracle/result_part.h"
 

@@ -186,21 +186,65 @@ static void find_needs(struct result_judge *j, uint32_t client, const struct sig
         as_work->of_holder = named | always_with | unseen | leadership_bit(p);
         as_work->with_several = seen[pc].with_several;
         as_work->in_changing_loop = has_change(j, main_loop_around(p, pc));
-        work[pc].seen_with = seen[pc].with | named;
+        work[pc].seen_with = named != 0 ? UINT64_MAX : seen[pc].with; /* no other lock stands in for a named one */
         if (as_work->kinds & (WORK_CHANGE | WORK_AS_HOLDER))
             work[pc].needs = named | (always_with & known);
     }
 }
 
-/* Whether a server or a receiver decides if the change takes effect. The comparison of results judges that decision. */
-static bool is_guarded(const struct model_plan *p, const struct instr *step)
+static bool has_condition(const struct model_plan *p, const struct instr *step)
 {
-    if (step->flags & STEP_IN_TRANSACTION || step_is_script(p, step) || step_is_keyed_effect(step))
-        return true;
     if (step->statement == NONE32)
-        return step->op == OP_WRITE && step->flags & WRITE_IF_UNCHANGED;
+        return step_is(step, TESTS) || (step->op == OP_WRITE && step->flags & WRITE_IF_UNCHANGED);
     const struct statement_plan *statement = &p->statements[step->statement];
     return statement->where != NONE32 || (step->op == OP_INSERT && !statement->upsert);
+}
+
+/* Whether a server or a receiver decides if the change takes effect. The comparison of results judges that decision. */
+static bool is_guarded(const struct subjects *subjects, const struct instr *step)
+{
+    const struct model_plan *p = subjects->p;
+    if (step_is_script(p, step) || effect_has_stable_key(subjects, step) || has_condition(p, step))
+        return true;
+    while (step > p->code && step->flags & STEP_IN_TRANSACTION && step[-1].flags & STEP_IN_TRANSACTION)
+        step--;
+    for (; step->flags & STEP_IN_TRANSACTION; step++)
+        if (has_condition(p, step))
+            return true;
+    return false;
+}
+
+static bool is_in_counted_loop(const struct model_plan *p, uint32_t pc)
+{
+    const uint32_t end = loop_around(p, pc);
+    return end != NONE32 && !step_repeats_uncounted(&p->code[end]);
+}
+
+/* Whether each round of a counted loop asks for one of the locks, and then comes to the step at pc without a branch.
+ * A `for` over a range is unrolled: the line of the step comes again on the other side of a request. */
+static bool follows_request_of_round(const struct result_judge *j, struct ids code, uint32_t pc, uint64_t locks)
+{
+    const struct model_plan *p = &j->c->model;
+    uint32_t request = pc;
+    while (!(j->asks_of_step[request] & locks)) {
+        if (request == code.first || step_is_if(&p->code[request]) || step_is_jump(&p->code[request], JUMP_OK))
+            return false;
+        request--;
+    }
+    for (uint32_t earlier = code.first; earlier < request; earlier++)
+        if (p->code[earlier].line == p->code[pc].line)
+            return true;
+    return is_in_counted_loop(p, pc) && p->code[loop_around(p, pc)].jump <= request;
+}
+
+/* So many rounds of this `work D for LOCK` outlast a grace period. 0: it is no such step, or its loop is endless. */
+static uint16_t most_stale_rounds(const struct result_judge *j, uint32_t pc)
+{
+    const struct instr *step = &j->c->model.code[pc];
+    if (step->op != OP_WORK || step->for_lock == NONE16 || step->duration <= 0 || !is_in_counted_loop(&j->c->model, pc))
+        return 0;
+    const ns rounds = grace_period(j->flow) / step->duration + 1;
+    return rounds < UINT16_MAX ? (uint16_t)rounds : UINT16_MAX;
 }
 
 /* The locks whose work a branch in this code may skip, although it does not skip the step at pc. */
@@ -235,7 +279,10 @@ static void weigh_work(struct result_judge *j, uint32_t client, uint64_t with_ch
         uint64_t counts = work[pc].needs & ~leadership_bit(p);
         if (!(j->as_work[pc].kinds & WORK_CHANGE) && step->for_lock == NONE16)
             counts &= j->as_work[pc].in_changing_loop ? 0 : loop.n > 0 ? UINT64_MAX : ~with_changes;
-        work[pc].insists = is_guarded(p, step) ? 0 : counts;
+        const bool is_named_work = step->op == OP_WORK && step->for_lock != NONE16;
+        work[pc].insists = is_guarded(&j->subjects, step) && !is_named_work ? 0 : counts;
+        work[pc].of_this_round = follows_request_of_round(j, code, pc, work[pc].needs);
+        work[pc].rounds = most_stale_rounds(j, pc);
         /* A loop that asks in each round has an old grant, whether or not it is the holder. */
         j->as_work[pc].of_holder &= ~(work[pc].doubted & locks_asked_in(j, loop) & ~leadership_bit(p));
         j->scope.keeps_lock_in_loop |= loop.n > 0 && step_repeats_uncounted(&p->code[loop.first + loop.n]) &&
@@ -243,7 +290,7 @@ static void weigh_work(struct result_judge *j, uint32_t client, uint64_t with_ch
     }
 }
 
-/* What can follow the step, also after a failure. A thread that asks for a lock goes on without it only by a handler. */
+/* What can follow the step, also after a failure. Only a handler lets a thread go on without the lock it asked for. */
 static uint64_t work_after(const struct result_judge *j, uint32_t client, uint32_t pc)
 {
     const struct model_plan *p = &j->c->model;

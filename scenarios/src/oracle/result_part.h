@@ -122,7 +122,8 @@ struct subjects {
     const struct flow *flow;
     uint32_t columns, tables, queues, saved, effects, n; /* the first subject of each kind; registers begin at 0 */
     struct source *source; /* by subject: of its values; for a table or side effect, of its keys */
-    struct link *links;    /* scratch space for links.c; NULL: no subject has generated values */
+    struct link *links;    /* scratch space for links.c; NULL: no subject has generated values or copies */
+    uint32_t *copy_of;     /* by subject: 1 + the first of the places that get the same time or token; 0: none */
     bool orders_uniques; /* as in struct flow, which cannot tell the keys of a store or the fields of a message apart */
     uint64_t keeps_expired; /* the tables whose expired rows are part of results */
     uint8_t *entries;       /* by `my.` variable: how many it stands for, if it is the first of an indexed one */

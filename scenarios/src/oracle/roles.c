@@ -95,7 +95,7 @@ static bool last_write_wins(const struct subjects *subjects, const struct instr 
     return false;
 }
 
-/* Recognises a `delete` without `where` that says `on refused: go on`. It is refused only if the row is gone already. */
+/* Recognises a `delete` without `where` that says `on refused: go on`. It is refused only if the row is gone. */
 static bool deletes_if_there(const struct model_plan *plan, const struct instr *step)
 {
     if (step->op != OP_ERASE || plan->tables[step->table].kind != TABLE_PLAIN ||

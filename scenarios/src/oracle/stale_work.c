@@ -3,7 +3,8 @@
  * stale_work.c - finds a worker that does a lock's work without the lock. lock_work.c says which steps are that work,
  * and result_part.h defines the other words. Begin with check_work_of_locks(), at the end.
  *
- * A worker that was refused may do none of the work. The run itself notes that (model/clients/start_notes.c).
+ * A worker that was refused may do none of the work. The run itself notes that (model/clients/start_notes.c), and
+ * also a counted loop that goes on for too long.
  *
  * A worker that has lost the lock needs time to hear of that. So a run that ends with such a *suspect* is played on,
  * for two grace periods. It is harm if in both of them the suspect does the work after a *rival* has had the lock. A
@@ -99,6 +100,24 @@ static bool has_suspects(const struct watch *w)
     return false;
 }
 
+/* The only leader is no suspect. Nor is one that has stepped down, unless it has steps that only a leader may take. */
+static bool may_go_on_working(const struct watch *w, uint16_t client)
+{
+    if (!has_work_ahead(w, client))
+        return false;
+    if (!is_leadership(w->p, w->lock))
+        return true;
+    if (holds_lock(w, w->lock, process_of_client(w->p, client)))
+        return has_too_many_holders(w);
+    const struct ids code = program_code(w->p, client);
+    for (uint32_t pc = code.first; pc < code.first + code.n; pc++) {
+        const struct work_of_step *work = &w->j->lock_work.of_step[pc];
+        if ((work->needs & ~work->doubted) >> w->lock & 1)
+            return true;
+    }
+    return false;
+}
+
 /* Clears the suspects that can do no more of the work, and returns whether any is left. */
 static bool keep_suspects(const struct watch *w)
 {
@@ -106,7 +125,7 @@ static bool keep_suspects(const struct watch *w)
     for (uint16_t process = 0; process < (uint16_t)w->p->sim->n_processes; process++) {
         bool goes_on = false;
         for (uint16_t client = 0; w->node[process].is_suspect && client < (uint16_t)w->p->n_clients; client++)
-            goes_on |= process_of_client(w->p, client) == process && has_work_ahead(w, client);
+            goes_on |= process_of_client(w->p, client) == process && may_go_on_working(w, client);
         w->node[process].is_suspect = goes_on;
         any |= goes_on;
     }
@@ -143,6 +162,8 @@ static void note_work(const struct watch *w, uint16_t client, uint32_t pc, uint8
     struct watched *node = &w->node[process];
     if (kinds == 0 || !is_work_of_lock(w, process, pc))
         return;
+    if (w->p->code[pc].op == OP_WORK && w->p->code[pc].for_lock == w->lock) /* the user says that it matters */
+        kinds |= WORK_CHANGE;
     node->did |= kinds;
     if (node->rival != NONE16)
         node->did_stale |= kinds;
@@ -259,6 +280,21 @@ static enum watch_outcome watch_period(const struct watch *w, struct observer *c
 
 /* --- the verdict -------------------------------------------------------------------------------------------------- */
 
+static struct result_verdict stale_work(struct result_judge *j, uint16_t lock, uint16_t suspect, uint16_t rival)
+{
+    const struct model_plan *p = &j->c->model;
+    const bool is_first = suspect < rival;
+    return (struct result_verdict){
+        .kind = RESULT_STALE_WORK,
+        .about = resource_name(p, lock),
+        .asker = NONE16,
+        .leaders = {p->sim->processes[is_first ? suspect : rival].name,
+                    p->sim->processes[is_first ? rival : suspect].name},
+        .of_semaphore = is_semaphore(p, lock),
+        .got = &j->got,
+    };
+}
+
 /* `w` is about the judged run. Fills the verdict if it finds stale work. */
 static enum watch_outcome watch_copy(struct watch w, struct result_verdict *verdict)
 {
@@ -282,17 +318,7 @@ static enum watch_outcome watch_copy(struct watch w, struct result_verdict *verd
     for (uint16_t process = 0; found == FOUND_STALE_WORK && process < n; process++) {
         if (!w.node[process].is_suspect)
             continue;
-        const uint16_t rival = w.node[process].rival;
-        const bool is_first = process < rival;
-        *verdict = (struct result_verdict){
-            .kind = RESULT_STALE_WORK,
-            .about = resource_name(w.p, w.lock),
-            .asker = NONE16,
-            .leaders = {w.p->sim->processes[is_first ? process : rival].name,
-                        w.p->sim->processes[is_first ? rival : process].name},
-            .of_semaphore = is_semaphore(w.p, w.lock),
-            .got = &j->got,
-        };
+        *verdict = stale_work(j, w.lock, process, w.node[process].rival);
         break;
     }
     return found;
@@ -308,12 +334,12 @@ static uint64_t locks_with_suspects(struct result_judge *j, struct sim *sim)
     return locks;
 }
 
-/* The first thread that has worked after a refusal; NONE16: none has. */
-static uint16_t refused_worker(const struct result_judge *j, struct sim *sim)
+/* The first thread whose notes show harm; NONE16: there is none. */
+static uint16_t noted_worker(const struct result_judge *j, struct sim *sim)
 {
     const struct model_plan *p = &j->c->model;
     for (uint16_t client = 0; j->lock_work.asked != 0 && client < (uint16_t)p->n_clients; client++)
-        if (query_unlocked_work(sim, client).kind == UNLOCKED_REFUSED &&
+        if (query_unlocked_work(sim, client).kind >= UNLOCKED_REFUSED &&
             j->judged & process_bit(process_of_client(p, client)))
             return client;
     return NONE16;
@@ -324,20 +350,24 @@ bool may_work_without_lock(struct result_judge *j, struct sim *sim)
     for (uint32_t pc = 0; j->lock_work.asked != 0 && pc < j->c->model.n_code; pc++)
         if (j->lock_work.of_step[pc].insists != 0 && !(j->as_work[pc].kinds & WORK_CHANGE))
             return true;
-    return refused_worker(j, sim) != NONE16 || locks_with_suspects(j, sim) != 0;
+    return noted_worker(j, sim) != NONE16 || locks_with_suspects(j, sim) != 0;
 }
 
 void check_work_of_locks(struct result_judge *j, struct sim *sim, struct result_verdict *verdict)
 {
     const struct model_plan *p = &j->c->model;
-    const uint16_t refused = refused_worker(j, sim);
-    if (refused != NONE16) {
-        const struct unlocked_work work = query_unlocked_work(sim, refused);
-        *verdict = (struct result_verdict){.kind = RESULT_REFUSED_WORK,
-                                           .about = resource_name(p, work.lock),
-                                           .asker = p->sim->processes[process_of_client(p, refused)].name,
-                                           .line = p->code[work.pc].line,
-                                           .got = &j->got};
+    const uint16_t client = noted_worker(j, sim);
+    if (client != NONE16) {
+        const struct unlocked_work work = query_unlocked_work(sim, client);
+        const uint16_t process = process_of_client(p, client);
+        if (work.kind == UNLOCKED_TOO_LONG)
+            *verdict = stale_work(j, work.lock, process, work.rival);
+        else
+            *verdict = (struct result_verdict){.kind = RESULT_REFUSED_WORK,
+                                               .about = resource_name(p, work.lock),
+                                               .asker = p->sim->processes[process].name,
+                                               .got = &j->got};
+        verdict->line = p->code[work.pc].line;
         return;
     }
     uint64_t locks = locks_with_suspects(j, sim);

@@ -7,9 +7,9 @@
  * reading plus 1h", and so is that of db/ends.
  *
  * If all values of a place have one source, a result can show that it has such a value (values.c). If they have
- * several, or are computed from one, the place is left out, because two such values may mean different things: an end of
- * `now` revokes what an end of `now + 1h` grants. If the keys of a table or side effect vary, its entries are counted
- * without their keys. Columns that implement a lease are left out too.
+ * several, or are computed from one, the place is left out, because two such values may mean different things: an end
+ * of `now` revokes what an end of `now + 1h` grants. If the keys of a table or side effect vary, its entries are
+ * counted without their keys. Columns that implement a lease are left out too.
  *
  * Too much taint leads to a needless question (uncompared.c). Too little can give a false alarm.
  *
@@ -400,13 +400,57 @@ static bool is_read_back(const struct subjects *subjects, uint32_t subject)
 
 /* Whether a result only has to say that the column has a new time, however that was computed. The time of a claim, such
  * as `last` in `set last now where last + 1h < now`, records that the work of a period is done. */
-static bool is_declared_time(const struct subjects *subjects, uint32_t subject)
+static bool is_claim_time(const struct subjects *subjects, uint32_t subject)
 {
-    if (!is_column_subject(subjects, subject))
-        return false;
-    const struct table_plan *table = &subjects->p->tables[table_of_subject(subjects, subject)];
-    const bool is_expiry = column_of_subject(subjects, subject) + 1 == table->expiry;
-    return is_expiry || subjects->p->columns[subject - subjects->columns].is_claim_time;
+    return is_column_subject(subjects, subject) && subjects->p->columns[subject - subjects->columns].is_claim_time;
+}
+
+/* The variable whose value or token is written, as a number above 0; else 0. Only a place that its step names counts:
+ * between several keys or rows, two tokens or times can be equal by chance. */
+static uint32_t copied_variable(const struct subjects *subjects, const struct instr *step, struct written written)
+{
+    const struct model_plan *plan = subjects->p;
+    const enum source_kind kind = subjects->source[written.subject].kind;
+    const bool is_one_place = is_column_subject(subjects, written.subject)
+                                  ? plan->tables[step->table].rows == 1
+                                  : is_register_subject(subjects, written.subject) && step->name_expr == NONE32;
+    if (!is_one_place || written.expr == NONE32 || (kind != SOURCE_STAMP && kind != SOURCE_TOKEN))
+        return 0;
+    const struct expr_op *op = &plan->exprs[written.expr];
+    if (op[0].code == EX_CAPTURE && op[1].code == EX_END)
+        op = &plan->exprs[captured_expr(plan, step, op)];
+    return (op[0].code == EX_VAR || op[0].code == EX_VAR_TOKEN) && op[1].code == EX_END ? 1U + op->arg : 0;
+}
+
+/* Fills `copy_of` for the places that one program gives the same time or token. */
+static void find_copies(struct subjects *subjects, struct ids code)
+{
+    const struct instr *first = &subjects->p->code[code.first], *end = first + code.n;
+    for (const struct instr *step = first; step < end; step++)
+        for (struct written a = {0}; next_written(subjects, step, &a);) {
+            const uint32_t variable = copied_variable(subjects, step, a);
+            for (const struct instr *later = step + 1; variable != 0 && later < end; later++)
+                for (struct written b = {0}; next_written(subjects, later, &b);) {
+                    if (b.subject == a.subject || copied_variable(subjects, later, b) != variable)
+                        continue;
+                    if (subjects->copy_of[a.subject] == 0)
+                        subjects->copy_of[a.subject] = 1 + a.subject;
+                    subjects->copy_of[b.subject] = subjects->copy_of[a.subject];
+                }
+        }
+}
+
+/* Two rows with one token may be a duplicate or the work of one grant, and a placeholder cannot tell. */
+static bool is_in_many_rows(const struct subjects *subjects, uint32_t subject)
+{
+    return is_column_subject(subjects, subject) && subjects->p->tables[table_of_subject(subjects, subject)].rows > 1;
+}
+
+/* Keys that get the same token are data, because they can disagree. */
+static bool is_fence(const struct subjects *subjects, uint32_t subject)
+{
+    const bool is_copy = is_register_subject(subjects, subject) && subjects->copy_of[subject] != 0;
+    return is_read_back(subjects, subject) && !is_copy;
 }
 
 static void note_varying(struct subjects *subjects, uint32_t subject)
@@ -414,12 +458,12 @@ static void note_varying(struct subjects *subjects, uint32_t subject)
     const enum source_kind kind = subjects->source[subject].kind;
     if (is_table_subject(subjects, subject) || is_effect_subject(subjects, subject))
         subjects->traits[subject] |= TRAIT_KEYS_VARY;
-    else if (subjects->left_out[subject] != LEFT_IN || is_declared_time(subjects, subject))
+    else if (subjects->left_out[subject] != LEFT_IN || is_claim_time(subjects, subject))
         return;
-    else if (kind == SOURCE_MIXED)
-        subjects->left_out[subject] = LEFT_VARIES;
-    else if (kind == SOURCE_TOKEN && is_read_back(subjects, subject))
+    else if (kind == SOURCE_TOKEN && is_fence(subjects, subject))
         subjects->left_out[subject] = LEFT_FENCE;
+    else if (kind == SOURCE_MIXED || (kind == SOURCE_TOKEN && is_in_many_rows(subjects, subject)))
+        subjects->left_out[subject] = LEFT_VARIES;
 }
 
 static void find_sources(struct taint *t)
@@ -436,6 +480,7 @@ void leave_out_varying(struct arena *arena, struct subjects *subjects)
     struct taint t = {.all = subjects};
     t.is_counter = arena_alloc(arena, subjects->n + 1);
     t.var = arena_alloc(arena, (plan->n_vars + plan->n_shared + 1) * sizeof *t.var);
+    subjects->copy_of = arena_alloc(arena, (subjects->n + 1) * sizeof *subjects->copy_of);
     if (arena->failed)
         return;
     find_sources(&t);
@@ -446,13 +491,16 @@ void leave_out_varying(struct arena *arena, struct subjects *subjects)
             leave_out_lease_columns(&t, step);
     find_sources(&t);
 
+    for (uint32_t client = 0; client < plan->n_clients; client++)
+        find_copies(subjects, program_code(plan, client));
+
     bool has_links = false;
     for (uint32_t subject = 0; subject < subjects->n; subject++) {
         if (t.is_counter[subject])
             subjects->source[subject] = token;
         if (source_varies(subjects->source[subject]))
             note_varying(subjects, subject);
-        has_links |= subjects->source[subject].kind == SOURCE_GENERATED;
+        has_links |= subjects->source[subject].kind == SOURCE_GENERATED || subjects->copy_of[subject] != 0;
     }
     subjects->orders_uniques &= subjects->flow->orders_uniques;
     if (has_links)

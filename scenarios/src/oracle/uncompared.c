@@ -6,10 +6,10 @@
  * that the step changes is part of the result. The rules for locks and jobs judge the steps of a lock or queue. For any
  * other step, only a rule or a requirement of the file can.
  *
- * Example: `set paid max(paid, now) + 1h` computes with a time, so `paid` is left out, and no result shows that the hour
- * was added twice. result_uncompared() reports such a step. A *grant* here is the holding of a lock or job, with the columns that record
- * it. A *requirement* is a condition that the file states. *Peers* are nodes that need each other to make progress, and
- * so have no serial runs to compare with. result_part.h defines the other words.
+ * Example: `set paid max(paid, now) + 1h` computes with a time, so `paid` is left out, and no result shows that the
+ * hour was added twice. result_uncompared() reports such a step. A *grant* here is the holding of a lock or job, with
+ * the columns that record it. A *requirement* is a condition that the file states. *Peers* are nodes that need each
+ * other to make progress, and so have no serial runs to compare with. result_part.h defines the other words.
  *
  * The dangerous error is to report too little: the design can then be SAFE although nothing checks the step. A needless
  * report at worst leads to a question (fuzz/check/answer/unjudged.c).
@@ -167,7 +167,7 @@ static bool is_compared(const struct result_judge *j, const struct instr *step, 
     return !is_lock_or_queue_table(subjects, subject) || is_step_of_grant(subjects, step);
 }
 
-/* A table at a node of a protocol with `lead` or `decide` is like a saved variable: the rules judge what comes of it. */
+/* A table at a node that has `lead` or `decide` is like a saved variable: the rules judge what comes of it. */
 static bool is_state_of_protocol(const struct result_judge *j, uint32_t subject)
 {
     const struct subjects *subjects = &j->subjects;
@@ -186,13 +186,10 @@ static bool needs_no_judge(const struct result_judge *j, const struct instr *ste
         return true;
     if (subjects->left_out[subject] == LEFT_FENCE)
         return true;
-    if (subject_expires(subjects, subject) &&
-        subjects->read_midway[subject]) /* a requirement reads it while it is there */
-        return true;
     if (is_guessed_lease(subjects, subject))
         return is_table_subject(subjects, subject) || lease_is_confirmed(subjects, subject);
     if (is_saved_subject(subjects, subject))
-        return subjects->left_out[subject] == LEFT_UNWRITTEN || has_requirement(subjects, subject);
+        return subjects->left_out[subject] == LEFT_UNWRITTEN;
     if (!belongs_to_grant(subjects, subject))
         return is_state_of_protocol(j, subject);
     if (step->op != OP_ERASE && subject_notes_grant(subjects, subject) && !note_serves_grant(subjects, subject))

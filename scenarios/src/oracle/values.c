@@ -16,7 +16,7 @@
  *  3. Where keys differ from run to run, rows, values and side effects are counted without their keys. Counts cannot
  *     tell (alice, 10) and (bob, 20) from (alice, 20) and (bob, 10), so PLACE_ROW_CONTENTS does that.
  *  4. A time, token or generated value that a step has written is stored as a placeholder. PLACE_LINKS tells which
- *     places share a generated value.
+ *     places share one.
  *  5. A row that has expired since the last write to its table counts as if it were still there.
  */
 #include "scenarios/src/oracle/result_part.h"
@@ -108,11 +108,13 @@ struct reading {
 static void add_link(struct reading *r, uint32_t subject, struct value value, struct link link)
 {
     const struct source source = r->subjects->source[subject];
-    if (source.kind != SOURCE_GENERATED || value.tag != TAG_INT ||
-        !(r->subjects->component[subject] & ~r->subjects->hidden))
+    const uint32_t copy_of = r->subjects->copy_of[subject];
+    const bool is_linked = copy_of != 0 ? value.tag == TAG_INT || value.tag == TAG_NS
+                                        : source.kind == SOURCE_GENERATED && value.tag == TAG_INT;
+    if (!is_linked || !(r->subjects->component[subject] & ~r->subjects->hidden))
         return;
     link.value = value.v;
-    link.generator = source.detail;
+    link.generator = copy_of != 0 ? INT64_MIN + copy_of : source.detail;
     link.hash = hash_step(link.hash, subject);
     r->subjects->links[r->n_links++] = link;
 }
@@ -300,7 +302,7 @@ static void read_open_jobs(const struct subjects *subjects, struct sim *sim, str
 uint32_t result_capacity(const struct subjects *subjects)
 {
     const struct model_plan *plan = subjects->p;
-    const uint32_t generators = plan->n_tables + 1;
+    const uint32_t generators = plan->n_tables + 1 + (subjects->links == NULL ? 0 : subjects->tables / 2);
     return generators + plan->effects + plan->n_registers + 2 * plan->n_tables + plan->n_rows + plan->n_cells +
            plan->n_jobs + n_saved(plan);
 }
@@ -436,7 +438,7 @@ static bool may_have_expired(const struct result *a, const struct result_pair *p
     return is_count ? pair->a.v < pair->b.v : pair->a.tag == TAG_NONE;
 }
 
-/* A place with a hash comes only if both results have it, and it differs. If one lacks it, the counts differ already. */
+/* A place with a hash comes only if both results have it, and it differs. If one lacks it, the counts differ. */
 bool result_next_pair(const struct result *a, const struct result *b, uint32_t *i, uint32_t *k, struct result_pair *out)
 {
     while (next_pair(a, b, i, k, out)) {

@@ -151,8 +151,8 @@ static bool always_writes(const struct item *script, const struct item *command,
     return is_plain_set || item_is(command, "hset|incr|incrby|lpush|rpush");
 }
 
-/* Looks at each redis.call() and redis.pcall(). A script has only read if each names a reading command in quotes. If its
- * only write comes before its first `if`, it has made that change whatever it answers. */
+/* Looks at each redis.call() and redis.pcall(). A script has only read if each names a reading command in quotes. If
+ * its only write comes before its first `if`, it has made that change whatever it answers. */
 static enum change change_of_script(const struct item *script)
 {
     const unsigned char *end = script->text + script->length, *first_test = find_word(script, script->text, "if");

@@ -2,8 +2,8 @@
  *
  * ignore.c - compiles `ignore PLACE` and `ignore rule NAME`.
  *
- * A *place* is a store, key, queue, table, column, row, cell, `my.` variable or side effect. It is checked here and kept as text, which
- * scenarios/src/oracle/subjects.c matches to leave it out of the comparison of results.
+ * A *place* is a store, key, queue, table, column, row, cell, `my.` variable or side effect. It is checked here and
+ * kept as text, which scenarios/src/oracle/subjects.c matches to leave it out of the comparison of results.
  *
  * NAME is a built-in rule, or the name of a *doubt*: a question that `check` leaves to the user, such as whether
  * skipped work matters. Ignoring a doubt sets its bit in `confirmed`.

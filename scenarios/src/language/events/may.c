@@ -100,6 +100,8 @@ static void may_fault(struct compile *c)
         take_whom(c);
     if (c->events.may.kind == FAULT_DEPLOY)
         take_grace(c, &c->events.may);
+    if (at_word(c, "without") && token_is(c->t + 1, "restart"))
+        complain(c, c->t, "to keep a node down in searches, add a line of its own, as in may not restart w1");
     if (row->sizes & SIZE_RATE)
         take_fastest(c);
     if (!(row->sizes & SIZE_BOTH))

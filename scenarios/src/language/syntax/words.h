@@ -158,11 +158,11 @@
     X("require", WORDS_STEPS, 1, step_require, "require EXPR",                                                         \
       "reads the values in a condition, then checks it on the client; fails with `refused` if it is false",            \
       "require ledger.token < 5")                                                                                      \
-    X("effect", WORDS_STEPS, 1, step_effect, "effect \"NAME\" [key EXPR] [for LOCK | JOB]",                            \
+    X("effect", WORDS_STEPS, 1, step_effect, "effect \"NAME\" [key EXPR] [for LOCK | JOB | none]",                     \
       "causes a side effect that cannot be undone, such as sending mail", "effect \"charge card\" key \"order-7\"")    \
     X("ping", WORDS_STEPS, 1, step_ping, "ping NAME [within D]", "asks whether a node or service answers",             \
       "ping ledger within 3s")                                                                                         \
-    X("work", WORDS_STEPS, 1, step_work, "work D[..D] [for LOCK | JOB]",                                               \
+    X("work", WORDS_STEPS, 1, step_work, "work D[..D] [for LOCK | JOB | none]",                                        \
       "works for this long; of a range, `run` takes the lower end and a search tries all", "work 2s")                  \
     X("wait", WORDS_STEPS, 1, step_wait, "wait D[..D] | wait until TIME",                                              \
       "sleeps on the node's monotonic clock; `wait until` uses simulated time", "wait 10s")                            \

@@ -5,8 +5,8 @@
  * A search lets each run go on until the workers have recovered, and judges `at end` lines then. So a line can hold
  * although it is still false at `until`, which a reader may take for a deadline.
  */
-#ifndef FENCEPOST_FUZZ_CHECK_MEASURE_OVERDUE_H
-#define FENCEPOST_FUZZ_CHECK_MEASURE_OVERDUE_H
+#ifndef FENCEPOST_FUZZ_CHECK_ANSWER_OVERDUE_H
+#define FENCEPOST_FUZZ_CHECK_ANSWER_OVERDUE_H
 
 #include "fuzz/check/base/design.h"
 

@@ -3,7 +3,7 @@
  * overdue.c - plays the run without faults and a sample of single faults, and watches the `at end` lines: see
  * overdue.h. The time that it finds is that of a real run, but another run may be later still.
  */
-#include "fuzz/check/measure/overdue.h"
+#include "fuzz/check/answer/overdue.h"
 
 #include <stdlib.h>
 
