@@ -57,7 +57,9 @@ sed 's/may drop/may duplicate/' design.fence >repeated.fence
 check "plain times are compared, so a line about one row leaves nothing open" 0 check repeated.fence
 says_not 'Not compared'
 with_peer() { # the writes of w are no longer compared, because it needs another node
-    sed -i 's/^node w$/node w p\np:\n  receive "go"\n  send w "ok"/; s/^w:$/w:\n  send p "go"\n  receive "ok"/' design.fence
+    awk '/^node w$/ { print "node w p\np:\n  receive \"go\"\n  send w \"ok\""; next } { print }
+        /^w:$/ { print "  send p \"go\"\n  receive \"ok\"" }' design.fence >peers.fence
+    mv peers.fence design.fence
 }
 with_peer
 sed 's/may drop/may duplicate/' design.fence >repeated.fence
