@@ -290,6 +290,8 @@ static void write_gates(struct writer *g)
         if (p->tables[i].in_memory && p->says_durable)
             lacked |= UINT32_C(1) << GATE_DURABLE_GRANT;
     }
+    if (g->s->language >= 2 && p->drains) /* only its name turns on the client's half */
+        lacked |= UINT32_C(1) << GATE_DRAIN_FIRST;
     text_add(&g->out, all ? " without all" : "");
     write_names(g, " without ", all ? 0 : p->off_for_all & ~by_default);
     write_names(g, " with ",
