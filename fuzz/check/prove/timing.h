@@ -29,12 +29,12 @@ struct timing {
     uint32_t n;            /* starts that are moved */
     uint32_t slow_replica; /* 1 + the replica whose links to the others are slower; 0: none */
     uint32_t unique_order; /* enum unique_order; 0: as in the file */
+    bool is_phase;         /* it moves a periodic node within its period (fuzz/schedules/phases.h) */
     struct {
         uint16_t process;
         ns at;
     } start[RESULT_WORKERS_MAX];
-    ns delay;      /* the most by which a start is delayed */
-    bool is_phase; /* it moves a periodic node within its period (fuzz/schedules/phases.h) */
+    ns delay; /* the most by which a start is delayed */
 };
 #define WRITTEN_TIMING ((struct timing){0})
 
