@@ -129,8 +129,8 @@ class Player:
         return any(real.harms) or real.at is None or abs(real.at - calm) > self.protocol.poll
 
     def released_agrees(self, comparison: Comparison, real: Outcome) -> bool:
-        """A protocol in the scenario hides the library's."""
-        old = (LIBRARY / "released" / f"{self.protocol.name}.fence").read_text()
+        """Plays the oldest released text. A protocol in the scenario hides the library's."""
+        old = min((LIBRARY / "released").glob(f"{self.protocol.name}.*.fence")).read_text()
         with tempfile.NamedTemporaryFile("w", suffix=".fence") as file:
             file.write(self.files[MODEL].read_text() + old[old.index("\nprotocol "):])
             file.flush()

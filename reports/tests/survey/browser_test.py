@@ -41,7 +41,7 @@ def write_designs(folder):
         shutil.copy(DESIGNS / f"{name}.fence", folder)
     (folder / f"{MARKUP}.fence").write_text("fencepost 2\nlok\n")
     (folder / "blind.fence").write_text(
-        'fencepost 2\nscenario "<img src=y> & co"\nstore db\nnode a b\na, b:\n  write db unique\n')
+        'fencepost 2\nscenario "<img src=y> & co"\nstore db\nnode a b\na, b:\n  write db unique + 1\n')
 
 
 def write_pages(out):

@@ -200,6 +200,8 @@ row_is 'student lock.fence'
 row_begins 'gus/notes safe not tried: a worker pauses'
 check "a row that is tried in part says so" 4 check fewer/all.fence
 says 'overlap (only pause tried)'
+printf 'fencepost 2\nstore db\nnode a b\na, b:\n  write db unique\n' >made.fence
+check "a generated value is a result, which is compared by who made it" 0 check made.fence
 printf 'fencepost 2\nstore db\nnode a b\na, b:\n  write db unique + 1\n' >fewer/blind.fence
 check "without a lock, job, rule or result, nothing is called safe" 4 check fewer/blind.fence
 says 'UNDECIDED: no harm was found, but '
