@@ -44,6 +44,16 @@ static ns timer_due(struct sim *s, struct event *e, ns at)
 
 FLAT void timer_rekey(struct sim *s) { event_rekey(s, timer_due); }
 
+ns timer_run_left(const struct sim *s, uint32_t slot)
+{
+    for (uint32_t i = 0; i < s->world->queue_n; i++) {
+        const struct key key = s->queue.keys[i];
+        if (key_slot(key) == slot)
+            return key.at == NS_NEVER ? s->events[slot].deadline : key.at - s->world->now;
+    }
+    return 0;
+}
+
 /* Of a new timer that is not on true time. */
 static ns first_due(const struct sim *s, const struct timer *t)
 {

@@ -122,7 +122,22 @@ static void note_unheard_rows(struct m *m, uint16_t client, const struct instr *
     }
 }
 
-/* A loop that ends is over when the oracle looks for stale work, so the run itself counts its stale rounds. */
+/* The client has got one of these locks. Marks the threads of other nodes that are in a long step of its work. */
+static void note_long_steps(struct m *m, uint16_t client, uint64_t locks)
+{
+    for (uint16_t other = 0; other < (uint16_t)m->p->n_clients; other++) {
+        const struct client_state *c = &m->clients[other];
+        if (c->stage != STAGE_WAIT || c->timer == NONE32 || client_process(m, other) == client_process(m, client))
+            continue;
+        const struct instr *step = client_instr(m, other);
+        const bool is_its_work = step->op == OP_WORK && step->for_lock != NONE16 && locks >> step->for_lock & 1;
+        if (is_its_work && time_before(m->s, m->p->lock_work->too_long, timer_run_left(m->s, c->timer)))
+            m->notes[other].marks |= MUCH_WORK_LEFT;
+    }
+}
+
+/* Work that ends is over when the oracle looks for stale work, so the run itself counts its stale rounds. One long step
+ * counts as enough of them. */
 static void count_stale_round(struct m *m, uint16_t client, uint32_t pc)
 {
     struct unlocked_work *noted = &m->notes[client].unlocked;
@@ -133,7 +148,7 @@ static void count_stale_round(struct m *m, uint16_t client, uint32_t pc)
     if (!query_went_to_another(m->s, lock, client_process(m, client)) || rival == m->p->sim->n_processes ||
         !(locks_of_node(m, rival).has >> lock & 1))
         noted->rounds = 0;
-    else if (++noted->rounds == m->p->lock_work->of_step[pc].rounds)
+    else if (m->notes[client].marks & MUCH_WORK_LEFT || ++noted->rounds == m->p->lock_work->of_step[pc].rounds)
         *noted = (struct unlocked_work){pc, (uint8_t)lock, UNLOCKED_TOO_LONG, .rival = rival};
 }
 
@@ -143,8 +158,9 @@ static void note_work_of_lock(struct m *m, uint16_t client, uint32_t pc)
 {
     const struct work_of_step *work = &m->p->lock_work->of_step[pc];
     struct unlocked_work *noted = &m->notes[client].unlocked;
-    if (work->rounds != 0 && noted->kind < UNLOCKED_REFUSED)
+    if ((work->rounds != 0 || m->notes[client].marks & MUCH_WORK_LEFT) && noted->kind < UNLOCKED_REFUSED)
         count_stale_round(m, client, pc);
+    m->notes[client].marks &= (uint8_t)~MUCH_WORK_LEFT;
     if (work->needs == 0 || noted->kind >= UNLOCKED_REFUSED)
         return;
     const struct node_locks locks = locks_of_node(m, client_process(m, client));
@@ -182,6 +198,8 @@ void notes_step_done(struct m *m, uint16_t client)
             note_unheard_rows(m, client, client_instr(m, client));
         if (n->marks & ASKED_IN_VAIN && step_asks_for(m->p, client_instr(m, client)) != 0)
             n->marks &= (uint8_t)~ASKED_IN_VAIN;
+        if (m->p->lock_work->too_long != 0)
+            note_long_steps(m, client, step_asks_for(m->p, client_instr(m, client)));
         note_work_of_lock(m, client, c->pc);
     }
     if (role & STEP_CHANGES && n->marks & BLOCK_GAVE_UP) { /* it may have written before its `if` */
@@ -256,7 +274,7 @@ void notes_step_failed(struct m *m, uint16_t client, enum error e, const struct 
     struct start_notes *n = &m->notes[client];
     const struct instr *k = client_instr(m, client);
     uint16_t role = role_now(m, client);
-    n->marks &= (uint8_t)~BLOCK_GAVE_UP;
+    n->marks &= (uint8_t) ~(BLOCK_GAVE_UP | MUCH_WORK_LEFT);
     if (m->p->lock_work != NULL)
         note_refusal(m, client, e);
     if (e == ERR_TIMEOUT || e == ERR_UNREACHABLE || e == ERR_LEASE_LOST || e == ERR_SIGTERM)

@@ -41,7 +41,8 @@ struct flow {
      * own clock matters, and not how far a suspension has put that clock behind. */
     bool local;
     ns longest;   /* of all leases, timeouts, waits and durations of programs */
-    ns greatest;  /* the same, with every keepalive, and the dates in rows as durations */
+    ns reaction;  /* the same, without the steps `work D for LOCK` */
+    ns greatest;  /* the same as `longest`, with every keepalive, and the dates in rows as durations */
     ns last_date; /* when the wall clocks have reached every date in a row */
     ns patience;  /* the longest that a program keeps trying, with all rounds of its counted loops */
     ns ripe;      /* whatever has been started has shown its effect after this time */

@@ -40,6 +40,7 @@ struct lock_work {
     const struct work_of_step *of_step; /* by instruction */
     uint64_t asked;                     /* the locks that some worker asks for, and the leadership */
     uint64_t family[64];                /* by resource: the locks that one line chooses between, such as shards */
+    ns too_long; /* for one `work D for LOCK` to go on after the lock has gone to another; 0: no step is that long */
 };
 
 /* Ordered by how much it shows. */
@@ -47,7 +48,7 @@ enum unlocked_kind {
     UNLOCKED_NEVER,
     UNLOCKED_FOR_NOW, /* that is no harm unless it goes on for long, as with a request that was already under way */
     UNLOCKED_REFUSED, /* the worker has not got the lock. This and the next are harm, and stay */
-    UNLOCKED_TOO_LONG /* see `rounds` in struct work_of_step */
+    UNLOCKED_TOO_LONG /* see `rounds` and `too_long` above */
 };
 /* A thread has done a lock's work while its node did not have the lock. */
 struct unlocked_work {
@@ -58,6 +59,12 @@ struct unlocked_work {
         uint16_t rounds; /* so far */
         uint16_t rival;  /* UNLOCKED_TOO_LONG: the process that has the lock */
     };
+};
+
+/* Rows that expire, and of which a result knows nothing any more: see model/tables/table_expiry.c. */
+struct forgotten {
+    uint64_t tables; /* a bit for each table that has lost such rows, by time or in a fault */
+    uint64_t rows;   /* no table has lost more than so many */
 };
 
 /* What has happened in one start of a worker. */

@@ -9,7 +9,7 @@
  *  4. A locked row stays until it is free: the change that is under way may give it a later time.
  *  5. A run goes on until its rows have expired, but its result has to show what they held. So a plan with roles keeps
  *     a copy of each row that has expired since the last write to its table. That write drops the copies, and marks the
- *     table as *forgetful*: it may lack rows for no other reason than time. No step reads any of this.
+ *     table as *forgetful*: it may lack so many rows for no other reason than time. No step reads any of this.
  *
  * Source: Redis, "EXPIRE", on how keys expire and how that is replicated.
  */
@@ -82,14 +82,17 @@ void expiry_forget(const struct table *t, bool loses_rows)
     struct m *m = t->m;
     if (!keeps_expired_rows(t))
         return;
+    uint32_t lost = loses_rows ? t->plan->rows : 0;
     for (uint32_t row = t->plan->first_row; row < (uint32_t)t->plan->first_row + t->plan->rows; row++) {
         if (m->expired_keys[row].tag == TAG_NONE)
             continue;
-        loses_rows = true;
+        lost++;
         m->expired_keys[row] = (struct value){0};
         memset(&m->expired_cells[first_cell(t, row)], 0, t->plan->columns * sizeof *m->cells);
     }
-    *m->forgetful_tables |= (uint64_t)loses_rows << t->table;
+    m->forgotten->tables |= (uint64_t)(lost > 0) << t->table;
+    for (; lost > 0 && m->forgotten->rows < t->plan->rows; lost--)
+        m->forgotten->rows++;
 }
 
 struct value query_expired_key(struct sim *s, uint32_t row) { return m_of(s)->expired_keys[row]; }
@@ -99,7 +102,7 @@ struct value query_expired_cell(struct sim *s, uint32_t cell)
     return (struct value){m_of(s)->expired_cells[cell].v, m_of(s)->expired_cells[cell].tag};
 }
 
-uint64_t query_forgetful_tables(struct sim *s) { return *m_of(s)->forgetful_tables; }
+struct forgotten query_forgotten(struct sim *s) { return *m_of(s)->forgotten; }
 
 void expiry_timer(struct m *m, const struct timer *timer)
 {

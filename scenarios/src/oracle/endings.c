@@ -255,8 +255,8 @@ static bool matches(struct result_judge *j, const struct comparison *comparison,
 {
     if (comparison->got->hash == reference->hash)
         return true;
-    if (reference->forgetful & ~comparison->got->forgetful) /* its rows have expired, but ours were never written */
-        return false;
+    if (reference->forgotten.tables & ~comparison->got->forgotten.tables)
+        return false; /* its rows have expired, but ours were never written */
     struct result_pair pair;
     for (uint32_t i = 0, k = 0; result_next_pair(comparison->got, reference, &i, &k, &pair);) {
         if (!result_pair_differs(&pair) || is_accepted_repeat(j, &pair))

@@ -199,7 +199,7 @@ static bool leave_out_forgetful_tables(struct result_judge *j)
         return false;
     if (j->scope.workers <= RESULT_WORKERS_MAX && j->scope.settles)
         (void)references_of_all_workers(j);
-    const uint64_t forgetful = j->subjects.keeps_expired & (j->calm.forgetful | j->forgetful_in_turn);
+    const uint64_t forgetful = j->subjects.keeps_expired & (j->calm.forgotten.tables | j->forgetful_in_turn);
     j->subjects.keeps_expired &= ~forgetful;
     return forgetful != 0;
 }

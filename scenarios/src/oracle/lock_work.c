@@ -243,7 +243,7 @@ static uint16_t most_stale_rounds(const struct result_judge *j, uint32_t pc)
     const struct instr *step = &j->c->model.code[pc];
     if (step->op != OP_WORK || step->for_lock == NONE16 || step->duration <= 0 || !is_in_counted_loop(&j->c->model, pc))
         return 0;
-    const ns rounds = grace_period(j->flow) / step->duration + 1;
+    const ns rounds = grace_period(j->flow->longest) / step->duration + 1;
     return rounds < UINT16_MAX ? (uint16_t)rounds : UINT16_MAX;
 }
 
@@ -360,6 +360,8 @@ void find_lock_work(struct result_judge *j, const struct result_judge *like)
         find_work_ahead(j, client);
     }
     j->lock_work.of_step = work;
+    if (j->flow->longest > grace_period(j->flow->reaction))
+        j->lock_work.too_long = grace_period(j->flow->reaction);
 }
 
 const struct lock_work *result_lock_work(const struct result_judge *j)

@@ -398,7 +398,7 @@ void find_lock_work(struct result_judge *j, const struct result_judge *like); /*
 bool may_work_without_lock(struct result_judge *j, struct sim *s);
 /* Replaces the verdict if it finds harm, or cannot tell. */
 void check_work_of_locks(struct result_judge *j, struct sim *s, struct result_verdict *v);
-ns grace_period(const struct flow *flow); /* in which an old holder can hear of the new one */
+ns grace_period(ns longest_timer); /* in which an old holder can hear of the new one */
 
 /* --- the oracle of one case --- */
 

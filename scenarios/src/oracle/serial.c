@@ -302,7 +302,7 @@ static void record(struct search *search, const struct branch *branch)
     if (search->depth == SERIAL_WHOLE) {
         raise_counts(&search->out->most, &branch->counts);
         if (search->j->subjects.keeps_expired != 0)
-            search->j->forgetful_in_turn |= query_forgetful_tables(sim_in(search));
+            search->j->forgetful_in_turn |= query_forgotten(sim_in(search)).tables;
     }
     if (is_whole && !search->j->keeps_all_references && breaks_a_rule(search)) {
         search->out->breaks_rule = true;

@@ -253,7 +253,7 @@ enum watch_outcome { FOUND_NOTHING, FOUND_STALE_WORK, FOUND_UNKNOWN };
 /* Afterwards only those are suspects that have done stale work in this period. */
 static enum watch_outcome watch_period(const struct watch *w, struct observer *copy)
 {
-    const struct play_limit limit = limit_from_now(copy, grace_period(w->j->flow), QUIET_EVENTS);
+    const struct play_limit limit = limit_from_now(copy, grace_period(w->j->flow->longest), QUIET_EVENTS);
     const uint16_t n = (uint16_t)w->p->sim->n_processes;
     for (uint16_t process = 0; process < n; process++) {
         w->node[process].did = w->node[process].did_stale = 0;

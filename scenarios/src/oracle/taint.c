@@ -405,21 +405,40 @@ static bool is_claim_time(const struct subjects *subjects, uint32_t subject)
     return is_column_subject(subjects, subject) && subjects->p->columns[subject - subjects->columns].is_claim_time;
 }
 
-/* The variable whose value or token is written, as a number above 0; else 0. Only a place that its step names counts:
- * between several keys or rows, two tokens or times can be equal by chance. */
+/* The variable whose value or token is written, as a number above 0; else 0. */
 static uint32_t copied_variable(const struct subjects *subjects, const struct instr *step, struct written written)
 {
     const struct model_plan *plan = subjects->p;
     const enum source_kind kind = subjects->source[written.subject].kind;
-    const bool is_one_place = is_column_subject(subjects, written.subject)
-                                  ? plan->tables[step->table].rows == 1
-                                  : is_register_subject(subjects, written.subject) && step->name_expr == NONE32;
-    if (!is_one_place || written.expr == NONE32 || (kind != SOURCE_STAMP && kind != SOURCE_TOKEN))
+    const bool is_in_store = is_column_subject(subjects, written.subject) ||
+                             is_register_subject(subjects, written.subject);
+    if (!is_in_store || written.expr == NONE32 || (kind != SOURCE_STAMP && kind != SOURCE_TOKEN))
         return 0;
     const struct expr_op *op = &plan->exprs[written.expr];
     if (op[0].code == EX_CAPTURE && op[1].code == EX_END)
         op = &plan->exprs[captured_expr(plan, step, op)];
     return (op[0].code == EX_VAR || op[0].code == EX_VAR_TOKEN) && op[1].code == EX_END ? 1U + op->arg : 0;
+}
+
+static const char *key_of_register(const struct model_plan *plan, uint32_t reg)
+{
+    const char *const *names = plan->sim->names->text;
+    return names[plan->registers[reg].name] + strlen(names[plan->stores[plan->registers[reg].store].name]);
+}
+
+/* The times of several keys can be equal by chance. So a computed key is only paired with the same key of another
+ * store, and values.c does the same for rows. */
+static bool may_be_paired(const struct subjects *subjects, const struct instr *step[2], const uint32_t subject[2])
+{
+    bool is_computed = false, are_registers = true;
+    for (uint32_t i = 0; i < 2; i++) {
+        are_registers &= is_register_subject(subjects, subject[i]);
+        is_computed |= is_register_subject(subjects, subject[i]) && step[i]->name_expr != NONE32;
+    }
+    if (subject[0] == subject[1] || !is_computed)
+        return subject[0] != subject[1];
+    return are_registers &&
+           strcmp(key_of_register(subjects->p, subject[0]), key_of_register(subjects->p, subject[1])) == 0;
 }
 
 /* Fills `copy_of` for the places that one program gives the same time or token. */
@@ -431,7 +450,9 @@ static void find_copies(struct subjects *subjects, struct ids code)
             const uint32_t variable = copied_variable(subjects, step, a);
             for (const struct instr *later = step + 1; variable != 0 && later < end; later++)
                 for (struct written b = {0}; next_written(subjects, later, &b);) {
-                    if (b.subject == a.subject || copied_variable(subjects, later, b) != variable)
+                    if (copied_variable(subjects, later, b) != variable ||
+                        !may_be_paired(subjects, (const struct instr *[]){step, later},
+                                       (uint32_t[]){a.subject, b.subject}))
                         continue;
                     if (subjects->copy_of[a.subject] == 0)
                         subjects->copy_of[a.subject] = 1 + a.subject;

@@ -15,11 +15,11 @@
 #define GRACE_LEAST (60 * NS_PER_S) /* and at least this long */
 #define AHEAD_EVENTS 100000 /* two_leaders_persist() also ends after so many events, as with very fast heartbeats */
 
-ns grace_period(const struct flow *flow)
+ns grace_period(ns longest_timer)
 {
-    if (flow->longest > NS_MAX / GRACE_TIMERS)
+    if (longest_timer > NS_MAX / GRACE_TIMERS)
         return NS_MAX;
-    const ns by_timers = GRACE_TIMERS * flow->longest;
+    const ns by_timers = GRACE_TIMERS * longest_timer;
     return by_timers > GRACE_LEAST ? by_timers : GRACE_LEAST;
 }
 
@@ -52,7 +52,7 @@ bool two_leaders_persist(const struct run *run, uint16_t lock, uint64_t dispensa
     const struct model_plan *p = &run->model;
     struct sim *sim = run->sim;
     const uint64_t processes = processes_in(p, rival_leaders(p, sim, lock));
-    const ns grace = grace_period(p->flow);
+    const ns grace = grace_period(p->flow->longest);
     ns grace_begins = sim_now(sim);
     for (uint32_t events = 0; events < AHEAD_EVENTS; events++) {
         const bool awaits_fault = sim_outstanding_among(sim, processes) || sim_held_up(sim, processes);

@@ -215,7 +215,10 @@ static void read_cells(struct reading *r, struct found_row row, struct table_has
             put(r->result, place_of(PLACE_CELL, index, column, row.key), value);
         if (keys_vary || subjects->links != NULL)
             of_values += cell_hash(column, value);
-        add_link(r, subject, exact,
+        struct value linked = exact;
+        if (subjects->copy_of[subject] != 0 && table->rows > 1) /* a copy is only sought in rows with the same key */
+            linked.v = (int64_t)hash_step((uint64_t)exact.v, keys_vary ? row.number : cell_hash(0, row.key));
+        add_link(r, subject, linked,
                  (struct link){.place = place_of(PLACE_LINKS, index, column, none), .row = row.number});
     }
 
@@ -320,7 +323,11 @@ static void drop_hidden_components(const struct subjects *subjects, struct resul
 static void read_entries(const struct subjects *subjects, struct sim *sim, struct ids registers, struct result *result)
 {
     result->n = 0;
-    result->forgetful = subjects->keeps_expired == 0 ? 0 : subjects->keeps_expired & query_forgetful_tables(sim);
+    result->forgotten = (struct forgotten){0};
+    if (subjects->keeps_expired != 0 && subjects->keeps_expired & query_forgotten(sim).tables) {
+        result->forgotten = query_forgotten(sim);
+        result->forgotten.tables &= subjects->keeps_expired;
+    }
     struct reading r = {subjects, sim, result, 0};
     read_effects(&r);
     read_registers(&r, registers);
@@ -346,15 +353,15 @@ static uint64_t entry_hash(const struct result_entry *entry)
     return hash_mix(hash_mix(hash_mix(small_fields) + (uint64_t)place->key) + (uint64_t)entry->value.v);
 }
 
-static uint64_t hash_of_forgetful(const struct result *result)
+static uint64_t hash_of_forgotten(const struct result *result)
 {
-    return result->forgetful == 0 ? 0 : hash_mix(result->forgetful);
+    return result->forgotten.tables == 0 ? 0 : hash_step(result->forgotten.tables, result->forgotten.rows);
 }
 
 void result_read(const struct subjects *subjects, struct sim *sim, struct result *out)
 {
     read_entries(subjects, sim, (struct ids){0, subjects->p->n_registers}, out);
-    out->hash = hash_of_forgetful(out);
+    out->hash = hash_of_forgotten(out);
     for (uint32_t i = 0; i < out->n; i++)
         out->hash += entry_hash(&out->entry[i]);
 }
@@ -367,7 +374,7 @@ uint64_t observed_result_hash(const struct subjects *subjects, struct observer *
         observer->key_hash[i] = 0;
     }
     read_entries(subjects, observer->r->sim, changed, scratch);
-    uint64_t of_other_places = hash_of_forgetful(scratch);
+    uint64_t of_other_places = hash_of_forgotten(scratch);
     for (uint32_t i = 0; i < scratch->n; i++) {
         const struct result_entry *entry = &scratch->entry[i];
         const uint64_t hash = entry_hash(entry);
@@ -433,9 +440,11 @@ static bool may_have_expired(const struct result *a, const struct result_pair *p
 {
     const enum place_kind kind = pair->place.kind;
     const bool is_count = kind == PLACE_ROWS || kind == PLACE_ROW || kind == PLACE_COUNT;
-    if (a->forgetful == 0 || (!is_count && kind != PLACE_CELL) || !(a->forgetful >> pair->place.index & 1))
+    if ((!is_count && kind != PLACE_CELL) || !(a->forgotten.tables >> pair->place.index & 1))
         return false;
-    return is_count ? pair->a.v < pair->b.v : pair->a.tag == TAG_NONE;
+    if (!is_count)
+        return pair->a.tag == TAG_NONE;
+    return pair->a.v < pair->b.v && (uint64_t)(pair->b.v - pair->a.v) <= a->forgotten.rows;
 }
 
 /* A place with a hash comes only if both results have it, and it differs. If one lacks it, the counts differ. */

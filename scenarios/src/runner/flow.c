@@ -556,8 +556,11 @@ static void add_times(const struct model_plan *p, const int64_t *rounds, ns keep
 {
     ns longest = longest_of_services(p, keepalives_below), program = 0;
     note_time(&longest, flow->longest);
-    for (uint32_t pc = 0; pc < p->n_code; pc++)
-        note_time(&longest, time_of_step(p, &p->code[pc]));
+    flow->reaction = longest;
+    for (const struct instr *step = p->code; step < p->code + p->n_code; step++) {
+        note_time(&longest, time_of_step(p, step));
+        note_time(&flow->reaction, step->op == OP_WORK && step->for_lock != NONE16 ? 0 : time_of_step(p, step));
+    }
     for (uint32_t i = 0; i < p->n_clients; i++)
         if (p->clients[i].keeps_for == NONE16)
             note_time(&program, time_of_program(p, i, rounds, flow->longest, &flow->patience));

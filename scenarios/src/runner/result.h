@@ -78,11 +78,11 @@ struct result {
     uint32_t n;
     struct result_entry *entry;
     uint64_t hash;
-    uint64_t forgetful; /* a bit for each table that may lack rows because they have expired */
+    struct forgotten forgotten;
 };
 
 /* Goes through two results side by side. *i and *k are 0 at first. False: both are at their end. It passes over the
- * rows that `a` lacks in a forgetful table. */
+ * rows that `a` may lack because they have expired. */
 struct result_pair {
     struct result_place place;
     struct value a, b;
