@@ -11,6 +11,7 @@
 #include "fuzz/schedules/phases.h"
 #include "fuzz/schedules/skew.h"
 #include "fuzz/search/untried.h"
+#include "model/program/access.h"
 
 static void add(struct answer *a, struct caveat caveat) { caveats_add(&a->arena, &a->caveats, caveat); }
 
@@ -19,12 +20,15 @@ static const char *process_name(const struct model_plan *p, uint32_t process)
     return p->sim->names->text[p->sim->processes[process].name];
 }
 
-/* A single server answers in one order. With replicas, a read may be stale although the final data is right. */
+/* A single server answers in one order. With replicas, a read may be stale although the final data is right. A read
+ * that names its replica asks for that replica's data, and `linearizable` does not judge it. */
 static bool reads_a_replicated_key(const struct model_plan *p)
 {
-    for (uint32_t i = 0; p->roster.usage.is_read != NULL && i < p->n_registers; i++) {
-        const bool is_read = p->roster.usage.is_read[i]; /* a register is a key of a store */
-        if (is_read && set_of_service(p, p->stores[p->registers[i].store].service) != NONE16) /* a replica set */
+    for (const struct instr *step = p->code; step < p->code + p->n_code; step++) {
+        if (step->op != OP_READ || step->replica != 0)
+            continue;
+        const uint16_t store = p->registers[step_registers(p, step).first].store;
+        if (set_of_service(p, p->stores[store].service) != NONE16)
             return true;
     }
     return false;

@@ -40,6 +40,10 @@ for file in "$library"/*.fence; do
     done
     tried=$((tried + 1))
 done
+kind=lock protocol=redisson place=$(sed -n 's/^  \([a-z]*\) NAME = .*/\1/p' "$library/redisson.fence") more=''
+adapt lock-under-protocol managed
+check "by default, redisson does not repeat an \`acquire\` that a failover leaves unanswered" 1 run story.fence
+says 'timeout'
 name="the library has locks, queues and servers"
 if [ $tried -ge 15 ] && [ "$(echo "$servers" | wc -l)" -ge 7 ]; then good; else bad "only $tried, and $servers"; fi
 conclude

@@ -53,11 +53,11 @@ check "a job that is completed needs no such line" 0 check design.fence -j 1
 says_not 'stay open'
 
 design 'store s replicas 2' 'node w r' 'w: write s/x 1' 'r: read s.2/x' 'may pause w up to 1s'
-check "check asks about reads of replicas, which it does not judge" 4 check design.fence -j 1
+check "a read that names a standby asks for its data, however old" 0 check design.fence -j 1
+design 'store s replicas 2' 'node w r' 'w: write s/x 1' 'r: read s/x' 'may pause w up to 1s'
+check "check asks about other reads of a key with replicas, which it does not judge" 4 check design.fence -j 1
 says 'one question: may a read return an old value?'
-check "known gap: the search that it offers finds no old value at a named standby" 0 \
-    fuzz design.fence --find linearizable -j 1 -n 2000
-check "that search finds one at a deposed primary" 1 fuzz --find linearizable -j 1 -n 2000 \
+check "the search that it offers finds one at a deposed primary" 1 fuzz --find linearizable -j 1 -n 2000 \
     "$tree/scenarios/faults/a-deposed-primary-answers-reads.fence"
 echo 'ignore rule linearizable' >>design.fence
 check "the line that it offers answers that question" 0 check design.fence -j 1
