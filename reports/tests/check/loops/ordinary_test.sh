@@ -12,7 +12,8 @@ passes() { # NAME ANSWER
     says "$2"
 }
 passes etcd-batch 'SAFE: '
-passes sql-lease-leader 'SAFE: '
+check "a compared column does not vouch for a cursor beside it" 4 check "$loops/sql-lease-leader.fence"
+says 'one question: may writes of state.cursor be missing? Apart from that, no single fault does harm'
 passes quorum-scheduler 'NO HARM FOUND'
 says 'ignore rule every-round'
 for name in advisory-cron kafka-consumer shard-leases skip-locked-reaper sqs-extend; do
