@@ -19,7 +19,8 @@ def kinds(rng):
     beside = rng.choice(["", ' kind "plain"'])  # a compared column must not vouch for the others
     return [
         Kind("key", "store a", [], [f"write a/x {amount}"], [], ["a/x"]),
-        Kind("counter", "table b at db\n  row x n 0", [], [f"update b/x set n n + {amount}{beside}"], [], ["b/x.n"]),
+        Kind("counter", 'table b at db\n  row x n 0 kind "plain"', [], [f"update b/x set n n + {amount}{beside}"], [],
+             ["b/x.n"]),
         Kind("new row", "table c at db", [], [f"insert c/[next] n {amount}"], [], ["(count c) + 0"]),
         Kind("side effect", "", [], ['effect "mail"'], [], []),
         Kind("time", 'table d at db\n  row x ends 0s kind "plain"', [],
