@@ -18,12 +18,13 @@
  *  2. A suspect that gets the lock again is cleared. So workers may take turns, and let each lease expire.
  *  3. A rival holds the lock by the word of its server, or else is a suspect that works too. Nobody vouches for a
  *     leadership, so a rival leader must always work.
- *  4. If a limit or an error cuts a period short while there are suspects, the outcome is unknown. A leader that
- *     has stepped down is cleared sooner: after twice the longest timer without its work.
+ *  4. If a limit or an error cuts a period short while there are suspects, the outcome is unknown.
  */
 #include "model/program/graph.h"
 #include "scenarios/src/oracle/observe_part.h"
 #include "scenarios/src/oracle/verdict_part.h"
+
+#define PERIOD_EVENTS 1000000 /* enough for a minute in which a few nodes send without a pause */
 
 struct watched {
     bool is_suspect;
@@ -251,38 +252,24 @@ static void note_event(const struct watch *w, struct observer *copy)
 
 enum watch_outcome { FOUND_NOTHING, FOUND_STALE_WORK, FOUND_UNKNOWN };
 
-/* Whether each suspect has stepped down as the leader, and has done none of the work that counts. */
-static bool all_have_retired(const struct watch *w)
-{
-    for (uint16_t process = 0; process < (uint16_t)w->p->sim->n_processes; process++) {
-        const struct watched *node = &w->node[process];
-        if (node->is_suspect && (holds_lock(w, w->lock, process) || node->did & work_that_counts(w, process)))
-            return false;
-    }
-    return is_leadership(w->p, w->lock);
-}
-
 /* Afterwards only those are suspects that have done stale work in this period. */
 static enum watch_outcome watch_period(const struct watch *w, struct observer *copy)
 {
-    const struct play_limit limit = limit_from_now(copy, grace_period(w->j->flow->longest), QUIET_EVENTS);
-    const ns timers_have_fired = observer_later(copy, 2 * w->j->flow->longest);
+    const struct play_limit limit = limit_from_now(copy, grace_period(w->j->flow->longest), PERIOD_EVENTS);
     const uint16_t n = (uint16_t)w->p->sim->n_processes;
     for (uint16_t process = 0; process < n; process++) {
         w->node[process].did = w->node[process].did_stale = 0;
         w->node[process].rival = NONE16;
     }
     copy->done_by = NONE16;
-    /* Who waits for ever has no events, so the first look finds the work and the second the rivals. */
-    note_event(w, copy);
+    note_event(w,
+               copy); /* who waits for ever has no events, so the first look finds the work and the second the rivals */
     do {
         note_event(w, copy);
         if (copy->done_by != NONE16 && !keep_suspects(w))
             return FOUND_NOTHING;
     } while (observer_next(copy, limit));
 
-    if (sim_now(w->sim) >= timers_have_fired && all_have_retired(w))
-        return FOUND_NOTHING;
     bool found = false;
     for (uint16_t process = 0; process < n; process++) {
         w->node[process].is_suspect &= (w->node[process].did_stale & work_that_counts(w, process)) != 0;
