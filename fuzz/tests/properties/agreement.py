@@ -12,12 +12,22 @@ def replay(text, *options):
     return answer.get("cases", [answer])[0]
 
 
+def scripted_severity(design, cell, run):
+    """The one known difference: a search excuses a deadline when the last worker is gone for good, and `check` says so.
+    A fault that the file scripts excuses nothing, so `run` reports that deadline as harm."""
+    lines = {c["line"] for c in design["caveats"] if c["kind"] == "excused-deadline"}
+    excused = {r["rule"] for r in design["requirements"] if r["line"] in lines}
+    harms = {v["invariant"] for v in run.get("violations", []) if v["kind"] == "harm"}
+    is_for_good = cell["result"] == "half-done" and any(re.search(r"crash \S+$", line) for line in cell["faults"])
+    return "harm" if is_for_good and harms and harms <= excused else cell["severity"]
+
+
 def cells_replay(name, text, design):
     for cell in design["cells"]:
         if cell["result"] in ("harm", "half-done", "two-holders") and cell["row"] != "own-faults":
             run = replay(text, "--case", design["case"], "--only", "; ".join(cell["faults"]) or "none")
             seen["replayed cell"] += 1
-            expect("severity" in cell and run.get("severity") == cell["severity"],
+            expect("severity" in cell and run.get("severity") == scripted_severity(design, cell, run),
                    f"{name}: `run` gives the example of `check` its severity", f"{cell}\n{run}")
 
 
