@@ -11,11 +11,10 @@ if ! can_wasm; then
     exit 1
 fi
 
-# The page has a limit on its size, and unrolled loops only make it larger. All but the core of the simulator is
-# optimised for size.
+# The page has a limit on its size. So all but the core of the simulator is optimised for size alone.
 small='reports scenarios fuzz model'
 wasi=reports/playground/wasi
-$MAKE -s -j"$JOBS" BUILD="$BUILD/wasm" CC="$WASM_CC" CFLAGS='-O2 -fno-unroll-loops' COLD="$small" COLD_CFLAGS=-Oz LDFLAGS= \
+$MAKE -s -j"$JOBS" BUILD="$BUILD/wasm" CC="$WASM_CC" CFLAGS=-Os COLD="$small" COLD_CFLAGS=-Oz LDFLAGS= \
     CPPFLAGS="-I$wasi -include $wasi/missing.h -D_WASI_EMULATED_SIGNAL -D_WASI_EMULATED_MMAN -D_WASI_EMULATED_GETPID" \
     "$BUILD/wasm/fencepost.wasm"
 sh reports/playground/assemble.sh "$BUILD/wasm/fencepost.wasm" "$BUILD/playground.html"

@@ -50,7 +50,8 @@ packed() { # ID FILE
 styles() {
     echo "<meta http-equiv=\"Content-Security-Policy\" content=\"$policy\">"
     echo '<link rel="icon" href="data:,"><style>'
-    cat reports/page/page.css reports/page/viewer/viewer.css reports/check/check.css "$here"/*.css | without_comments
+    cat reports/page/page.css reports/page/viewer/viewer.css reports/check/check.css "$here"/*.css | without_comments |
+        sed -E 's/([:;,{]) +/\1/g; s/ +([{}])/\1/g'
     echo '</style>'
 }
 
