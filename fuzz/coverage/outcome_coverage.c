@@ -71,7 +71,7 @@ static bool is_known_broken(const struct design *d, rule_set rules, uint32_t lin
 static name_id wrong_subject(const struct cell_run *x)
 {
     for (uint32_t i = 0; i < x->r->n_violations; i++)
-        if (x->r->violation[i].invariant == INV_RIGHT_RESULT)
+        if (RULES_OF_BAD_ENDS >> x->r->violation[i].invariant & 1)
             return x->r->result.about;
     return NONE16;
 }

@@ -53,7 +53,8 @@ static void search_for(struct requirement_grid *g, const struct design *d, struc
             }
         check_table(again, 1);
         const row_set harmless = read_table(g, again);
-        if (n.wanted != RIGHT_RESULT_WANTED) /* it accepts some repeats that another requirement has shown to be harm */
+        if (n.wanted !=
+            RULE_BIT(INV_RIGHT_RESULT)) /* it accepts some repeats that another requirement has shown to be harm */
             one->holds |= harmless;
     }
     design_close(again);
@@ -68,8 +69,8 @@ static row_set rows_to_search(const struct requirement_grid *g, const struct des
     for (uint32_t row = 0; row < ROW_OWN_FAULTS && one->r.wanted != WHOLE_WORK_WANTED; row++)
         if (d->cell[row].kind == CELL_HARM && !design_has_error(d))
             rows |= ROW_BIT(row);
-    for (uint32_t i = 0; i < g->n && one->r.wanted == RIGHT_RESULT_WANTED; i++)
-        if (g->requirement[i].r.wanted == RIGHT_RESULT_WANTED)
+    for (uint32_t i = 0; i < g->n && one->r.wanted == RULE_BIT(INV_RIGHT_RESULT); i++)
+        if (g->requirement[i].r.wanted == RULE_BIT(INV_RIGHT_RESULT))
             rows &= ~g->requirement[i].broken;
     return rows & ~one->holds & ~one->broken;
 }

@@ -50,6 +50,8 @@ static const struct violation_name {
     {INV_OWNER_RELEASES, false, "wrong release"},
     {INV_OWNER_EXTENDS, false, "wrong renewal"},
     {INV_RIGHT_RESULT, false, "wrong result"},
+    {INV_NEVER_STUCK, false, "stuck worker"},
+    {INV_ONLY_HOLDER_WORKS, false, "work without the lock"},
     {RULE_ALWAYS, false, "false `always` line"},
     {RULE_ERROR, false, "error"},
 };

@@ -121,6 +121,19 @@ static bool changes_place(const struct model_plan *p, const struct record *r, co
     }
 }
 
+uint32_t explain_last_change(const struct run *run, struct result_place place)
+{
+    struct subject subject;
+    uint32_t n;
+    const struct record *trace = sim_trace(run->sim, &n);
+    result_subject(run->judge, result_subject_of(run->judge, place), &subject);
+    const struct result_verdict of_place = {.kind = RESULT_WRONG, .about = subject.owner, .differs.place = place};
+    while (n > 0 && !(place.kind == PLACE_JOB ? trace[n - 1].verb == V_DEAD_LETTERS
+                                              : changes_place(&run->model, &trace[n - 1], &of_place)))
+        n--;
+    return n;
+}
+
 /* The first record in which a node acknowledges a job after its SIGTERM or its exception. 0: there is none. */
 static uint32_t acknowledged_in_cleanup(const struct run *run)
 {
@@ -191,11 +204,11 @@ static bool play(struct explaining *e, const struct scenario *s, struct diags *d
     if (x->c == NULL)
         return false;
     struct replay replay = {.of = CASE_COMPILED(x->c),
-                            .rules = {.is_changed = !options.plain, .judges_result = true},
+                            .rules = {.is_changed = !options.plain, .judges_result = true, .asks_about_ending = true},
                             .reads.what = FOR_JUDGEMENT};
     x->run = run_replay(&replay);
     uint32_t rule = x->run == NULL ? NONE32 : result_rule(x->run->result.kind);
-    if (rule != NONE32 && (rule == INV_RIGHT_RESULT || x->base.half_done) && !choose_rule(x) && !choose_miss(x, true)) {
+    if (rule != NONE32 && (rule != INV_WHOLE_WORK || x->base.half_done) && !choose_rule(x) && !choose_miss(x, true)) {
         replay.rules.signs = x->signs = RULE_BIT(rule);
         run_free(x->run);
         x->run = run_replay(&replay);

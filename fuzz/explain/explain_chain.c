@@ -233,6 +233,9 @@ static void begin(struct chain *k)
     const struct explanation *x = k->x;
     if (x->what == EXPLAINED_HOLDS)
         add_refusals(k);
+    const struct other_ending *ending = x->what == EXPLAINED_HOLDS ? x->run->result.ending : NULL;
+    for (uint32_t i = 0; ending != NULL && i < ending->is.n; i++)
+        chain_add(k, explain_last_change(x->run, ending->entry[i].place), LINK_CAUSE);
     if (x->what == EXPLAINED_RULE) {
         chain_add(k, x->run->violation[x->index].record, LINK_BROKE);
         chain_add(k, explain_conflict(x->run, &x->run->violation[x->index]), LINK_CONFLICT);

@@ -55,7 +55,8 @@ struct chain {
 };
 
 uint32_t explain_chain_end(const struct explanation *x); /* how many records there were when the rule broke */
-void explain_cures(struct explaining *e);                /* after explain_gates() */
+uint32_t explain_last_change(const struct run *run, struct result_place place); /* its record; 0: there is none */
+void explain_cures(struct explaining *e);                                       /* after explain_gates() */
 /* Finds the decisive step, and adds its evidence to the slice. */
 void explain_cause(struct explaining *e, struct chain *k);
 /* explain_lost.c: adds the assignments to local variables whose loss in a crash let the rule break. Returns the

@@ -537,7 +537,7 @@ static enum keep_result check_case(struct keep *k, struct reading *r, const stru
     same = same && n == strlen(s->sp->c.name) && memcmp(name, s->sp->c.name, n) == 0;
     reading_line(r, "wanted");
     uint64_t rules = reading_hash(r), warned = UINT64_C(1) << INV_NO_LOCK_FOREVER; /* a warning before the upgrade */
-    uint64_t then = k->lacks_results ? s->sp->keyed & ~RIGHT_RESULT_WANTED : s->sp->keyed;
+    uint64_t then = k->lacks_results ? s->sp->keyed & ~RULES_OF_BAD_ENDS : s->sp->keyed;
     bool wanted = rules == saved_rules_key(then) ||
                   (k->old_judge && rules == saved_rules_key(s->sp->keyed_if_strict)) ||
                   (k->old_key && s->sp->c.model.language > 1 && rules == saved_rules_key(then & ~warned));

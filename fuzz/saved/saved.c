@@ -57,6 +57,8 @@ uint64_t saved_rules_key(uint64_t wanted)
 {
     uint64_t key = wanted & ALWAYS_WANTED;
     bool all_rules = key != 0; /* a search for all rules stays the same search when a rule is added */
+    if (all_rules || wanted >> INV_RIGHT_RESULT & 1) /* right-result stands for the rules that were parts of it */
+        wanted &= ~RULES_OF_BAD_ENDS | RULE_BIT(INV_RIGHT_RESULT);
     key ^= (wanted & ~(ALWAYS_WANTED | ERRORS_WANTED)) >>
            INVARIANTS << 32; /* the file's own rules, by their place in the file */
     for (uint32_t i = 0; i < INVARIANTS; i++) {

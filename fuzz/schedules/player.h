@@ -119,7 +119,6 @@ static inline bool is_reached(struct culprit c) { return c.invariant >= REACHED;
 
 /* A search looks for a rule_set, as in judgement.h. One more bit is for the harmless findings of `only_if_harm`. */
 #define EXCUSED_WANTED (UINT64_C(1) << 61)
-#define RIGHT_RESULT_WANTED (UINT64_C(1) << INV_RIGHT_RESULT)
 #define WHOLE_WORK_WANTED (UINT64_C(1) << INV_WHOLE_WORK)
 
 static inline uint64_t culprit_bit(struct culprit c)

@@ -16,7 +16,7 @@ bool goal_add(struct goal *g, const struct model_plan *p, const char *name)
 {
     const uint32_t rule = rule_named(p, name);
     if (rule != NONE32)
-        g->rules |= RULE_BIT(rule);
+        g->rules |= rules_meant_by(rule);
     else if (strcmp(name, "split-brain") == 0)
         g->rules |= SPLIT_BRAIN_RULES;
     else if (strcmp(name, FIND_HARM) == 0)
@@ -127,7 +127,7 @@ static bool prepare(const struct goal *g, struct space *sp)
         return false;
     sp->has_brief_samples = sp->brief_end.horizon > 0 && !g->harm;
     const bool asks_about_endings = questions_to_ask(g->predicted) >> ASKS_ENDING & 1;
-    result_look_for_endings(sp->c.judge, asks_about_endings && !(sp->c.confirmed >> DOUBT_ENDING & 1));
+    result_look_for_endings(sp->c.judge, asks_about_endings ? ALL_ENDINGS : NO_ENDINGS);
     return true;
 }
 
@@ -160,8 +160,8 @@ enum space_problem goal_open(const struct goal *g, const struct scenario *s, uin
     }
     const bool is_plain = g->rules == 0 && !g->harm && !g->situations;
     rule_set signs = g->signs | signs_among(g->rules) | (harms.anywhere & OVERLAP_RULES);
-    if (is_plain || (harms.anywhere | harms.after_overlap) & RIGHT_RESULT_WANTED)
-        signs |= RIGHT_RESULT_WANTED;
+    if (is_plain || (harms.anywhere | harms.after_overlap) & RULES_OF_BAD_ENDS)
+        signs |= RULES_OF_BAD_ENDS;
     enum space_problem problem = space_new(s, case_index, without, put_back, signs, diags, out);
     if (problem == SPACE_TOO_MUCH && g->faults_given)
         problem = space_new_for_replays(s, case_index, without, put_back, signs, diags, out);

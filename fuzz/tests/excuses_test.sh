@@ -84,7 +84,7 @@ for fault in 'at 1s: crash svc' 'at 1s: pause svc' 'at 1s: pause svc for 1h' 'at
     breaks whole-work
     beside deadlock.fence other/beat "$fault"
     check "'$fault' does not hide a deadlock" 0 run more.fence --json
-    breaks right-result
+    breaks never-stuck
     beside leaders.fence other/beat "$fault"
     check "'$fault' does not hide an old leader that stays" 1 fuzz more.fence -n 20 --find split-brain --json
     check "'$fault' does not hide two leaders that work" 1 fuzz more.fence -n 20 --find right-result --json

@@ -211,8 +211,6 @@ void notes_step_done(struct m *m, uint16_t client)
         n->flags |= START_WROTE | (!again && n->marks & ROUND_IS_NEW ? START_STOPPED : 0);
         n->changed_at = noted(m, client, c->pc);
     }
-    if (role & STEP_COMPENSATES)
-        n->flags |= START_COMPENSATED;
     if (role & STEP_CHANGES || again) {
         n->failed_at = 0;
         n->marks &= ASKED_IN_VAIN;
@@ -231,7 +229,7 @@ static void note_unanswered(struct m *m, uint16_t client)
     struct start_notes *n = &m->notes[client];
     if (role_now(m, client) & STEP_CHANGES && m->clients[client].stage != STAGE_FRESH &&
         m->clients[client].call != NONE16) {
-        n->flags |= START_WROTE | (role_now(m, client) & STEP_COMPENSATES ? START_COMPENSATED : 0);
+        n->flags |= START_WROTE;
         n->changed_at = noted(m, client, m->clients[client].pc);
     }
 }
@@ -346,7 +344,7 @@ void notes_process_crashed(struct m *m, uint16_t process)
     }
     struct start_notes *n = &m->notes[first];
     if (flags & START_WROTE && n->n_earlier < EARLIER_STARTS_MAX)
-        n->earlier[n->n_earlier] = flags & (START_WROTE | START_STOPPED | START_LATE_EFFECT | START_COMPENSATED);
+        n->earlier[n->n_earlier] = flags & (START_WROTE | START_STOPPED | START_LATE_EFFECT);
     else if (flags & START_WROTE)
         n->earlier[EARLIER_STARTS_MAX - 1] |= flags & START_LATE_EFFECT;
     if (flags & START_WROTE && n->n_earlier <= EARLIER_STARTS_MAX)

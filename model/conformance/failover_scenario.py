@@ -135,7 +135,7 @@ class Writer:
         programs = {client: self.program(client) for client in sorted({turn.step.client for turn in turns} - {""})}
         programs |= {"operator": self.operator()} if self.operator() else {}
         lines = ["fencepost 2", *map(self.comment, turns), f'scenario "{story.name}, as {story.system} played it"']
-        lines += [f"case real {verdict(story, turns)}", "ignore rule right-result"]
+        lines += [f"case real {verdict(story, turns)}", "ignore rule right-result", "ignore rule only-holder-works"]
         lines += [f"until {self.start(len(turns) + 1)}s", *self.declarations(), "node " + " ".join(programs)]
         for node, program in programs.items():
             lines += [f"{node}:", *indented(program)]

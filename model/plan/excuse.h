@@ -47,7 +47,8 @@ enum defect {
       "judged at `until` may come true so much later")                                                                \
     X(EXCUSE_PARTNER, "partner", DEFECT_WAITING, "if partners start in time",                                         \
       "The search has started a worker late, such as a producer. A worker with another program gave up before that, " \
-      "or found nothing to do. A copy of the run, in which that one starts again, makes your line true")              \
+      "found nothing to do, or found no row to update before the late one changed anything. A copy of the run, in "   \
+      "which that worker starts again, makes your line true")                                                         \
     X(EXCUSE_LONGER_RUN, "longer-run", DEFECT_AFTER_END, "up to `until`",                                             \
       "The search has made the run longer, and this alone breaks the line, with the file's own start times and no "   \
       "fault. The line is judged up to the file's `until`")                                                           \

@@ -21,7 +21,6 @@ enum step_role {
     STEP_POLLS = 32,           /* it waits between two rounds of a loop */
     STEP_LAST_WRITE_WINS = 64, /* as `set at t where at < t`, with a clock's reading, or `delete` if there is a
                                   row. Its refusal is no failure */
-    STEP_COMPENSATES = 128,    /* a write or side effect that only a failure leads to */
     /* An `if` that acts as a `require`: this branch skips the rest of the round's work, and no serial run takes it. */
     STEP_GIVES_UP_IF_TRUE = 256,
     STEP_GIVES_UP_IF_FALSE = 512
@@ -75,8 +74,7 @@ enum start_flag {
     START_LOST_LEASE = 8,   /* one such failure was `lease-lost` */
     START_LATE_EFFECT = 16, /* it had a side effect with neither key nor job, under a lock that had gone to another */
     START_BEGUN = 32,
-    START_COMPENSATED = 64, /* it has sent a step with STEP_COMPENSATES */
-    START_SKIPPED = 128     /* it was turned away, or went on after another failure */
+    START_SKIPPED = 128 /* it was turned away, or went on after another failure */
 };
 #define EARLIER_STARTS_MAX 5 /* of one process */
 

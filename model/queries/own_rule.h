@@ -24,13 +24,17 @@ bool own_rules_may_wait(struct sim *s); /* false: no rule of this file ever wait
 bool own_rules_excused(struct sim *s);
 void own_rules_end(struct sim *s);
 bool own_end_line_holds(struct sim *s, const struct own_line *l); /* as own_line_holds(), with the events so far */
+/* The same for a part of its condition, such as one side of an `or`. A longer part counts as false. */
+enum { PART_OPS_MAX = 128 };
+bool own_end_part_holds(struct sim *s, const struct own_line *l, struct ids part);
 
 /* A search starts this worker later than the file does. Call it before the first event. */
 void own_rules_start_late(struct sim *s, uint16_t process, ns at);
 ns own_rules_last_start(struct sim *s); /* the latest such start; 0: there is none */
-void own_rules_step_failed(struct sim *s, uint16_t client, bool looked_for_work);
+void own_rules_step_failed(struct sim *s, uint16_t client, bool looked_for_work, bool found_no_row);
 /* A process_bit() for each worker that has ended, and may have come too early for a late worker with another program:
- * it has looked in vain for a job, a row or a message, or has failed before that worker started. */
+ * it has looked in vain for a job, a row or a message, or has failed before that worker started. So has one whose
+ * `where` found no row before that worker's first change. */
 uint64_t own_rules_too_early(struct sim *s);
 /* How long this line was false, if it was overdue and no other line was so for longer. Else 0. */
 ns own_line_overdue_for(struct sim *s, uint32_t line);
@@ -38,7 +42,8 @@ ns own_line_overdue_for(struct sim *s, uint32_t line);
 uint64_t own_rules_broken_with(struct sim *s, uint32_t rule);
 /* Adds to the n rows of `out` as query_undecided() does, and returns how many there are then. */
 uint32_t own_rules_undecided(struct sim *s, struct undecided *out, uint32_t n, uint32_t most);
-bool own_fact(struct sim *s, uint32_t fact); /* of the line that is being judged */
+bool own_fact(struct sim *s, uint32_t fact);                  /* of the line that is being judged */
+uint32_t own_fact_count(struct sim *s, const struct fact *f); /* FACT_EFFECTS: how often its side effect has happened */
 
 bool pattern_matches(const struct pattern *p, const struct record *r);
 

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: MIT
  *
- * rule_right_result.c - declares the rules right-result and whole-work. They listen to no event, because
- * scenarios/src/oracle/ judges them after the run. This file only keeps a bitmap for that oracle: the keys and cells in
- * which a stale write or a lost update has happened.
+ * rule_right_result.c - declares right-result, whole-work, never-stuck and only-holder-works. They listen to no event,
+ * because scenarios/src/oracle/ judges them after the run. This file only keeps a bitmap for that oracle: the keys and
+ * cells in which a stale write or a lost update has happened.
  *
  * This breaks it: w1 adds 10 for a job and crashes before it completes the job. w2 adds 10 again.
  * This does not: w1 crashes before it adds anything, and w2 does the job.
@@ -33,4 +33,14 @@ const struct rule rule_right_result = {
 const struct rule rule_whole_work = {
     .result = "the run ended with work that is half done",
     .says = SAYS({ANY_VERB, ANY_VERB, "the run ended with work that is half done"}),
+};
+
+const struct rule rule_never_stuck = {
+    .result = "the run ended with a worker that is stuck",
+    .says = SAYS({ANY_VERB, ANY_VERB, "the run ended with a worker that is stuck"}),
+};
+
+const struct rule rule_only_holder_works = {
+    .result = "a node did a lock's work without the lock",
+    .says = SAYS({ANY_VERB, ANY_VERB, "a node did a lock's work without the lock"}),
 };

@@ -122,6 +122,8 @@ static const struct harm_words {
     {INV_OWNER_RELEASES, "BROKEN", "let an old holder release another's lock"},
     {INV_OWNER_EXTENDS, "BROKEN", "let an old holder renew a lease that another holds"},
     {INV_RIGHT_RESULT, "WRONG", "lead to a wrong result"},
+    {INV_NEVER_STUCK, "STUCK", "leave a worker stuck for ever"},
+    {INV_ONLY_HOLDER_WORKS, "TWO HOLDERS", "let a node do a lock's work without the lock"},
     {INV_WHOLE_WORK, "HALF DONE", "leave work half done"},
     {RULE_ALWAYS, "BROKEN", "make an `always` line false"},
     {RULE_ERROR, "ERROR", "stop a program with an error"},

@@ -16,6 +16,7 @@
  */
 #include "reports/check/checked.h"
 #include "reports/text/template.h"
+#include "reports/verdict/question_words.h"
 #include "reports/verdict/reason.h"
 #include "reports/verdict/result_words.h"
 #include "reports/verdict/verdict.h"
@@ -54,29 +55,59 @@ static struct text repeats_text(const struct design *d)
     return t;
 }
 
-/* It asks about all endings. Its run and its line `at end` are about one of them. */
+/* Whether a reader would take endings[i] for the shown ending, or for an earlier one. */
+static bool repeats_an_ending(const struct design *d, const struct other_ending *shown,
+                              const struct other_ending *endings, uint32_t i)
+{
+    for (uint32_t k = 0; k <= i; k++) {
+        const struct other_ending *other = k == i ? shown : &endings[k];
+        if (other->is.is_accepted)
+            continue;
+        if (other->is.hash == endings[i].is.hash || endings_differ_only_in_names(d->c, other, &endings[i]))
+            return true;
+    }
+    return false;
+}
+
+static struct other_ending first_open_ending(const struct endings *all)
+{
+    uint32_t i = 0;
+    while (all->packed[i].is.is_accepted)
+        i++;
+    return endings_get(all, i);
+}
+
+/* It asks about all endings. Its run, and the line that forbids, are about one of them. */
 static struct question_words question_of_endings(const struct design *d, const struct check_cell *run)
 {
     const struct endings *all = &d->answer->reached.endings;
-    const struct model_plan *p = &d->c->model;
     struct endings of_run = {0};
+    const struct model_plan *p = &d->c->model;
     if (run != NULL) {
         struct cell_run x = design_replay(d, run);
         if (x.r != NULL)
             result_add_ending(x.r->judge, x.r->sim, d->c->sim.names, &of_run);
         cell_run_free(&x);
     }
-    const struct other_ending *shown = of_run.n > 0 ? of_run.ending : all->ending;
+    struct other_ending endings[ENDINGS_MAX];
+    for (uint32_t i = 0; i < all->n; i++)
+        endings[i] = endings_get(all, i);
+    const struct other_ending first = first_open_ending(of_run.has_question ? &of_run : all), *shown = &first;
     struct question_words q = ending_question(d->c, d->judge, shown);
-    if (all->n == 1)
+    text_free(&q.yes.words);
+    text_free(&q.yes.line);
+    q.yes = endings_answer(d->c, d->judge, endings, all->n, all->more);
+    struct text others = {0};
+    uint32_t n_others = 0;
+    for (uint32_t i = 0; i < all->n; i++)
+        if (!endings[i].is.is_accepted && !repeats_an_ending(d, shown, endings, i))
+            SAY(&others, "[?;]\n    {}", n_others++ > 0, ending_text(p, &endings[i]));
+    if (n_others == 0)
         return q;
     text_free(&q.asks);
-    text_free(&q.ending);
-    for (uint32_t i = 0; i < all->n; i++)
-        SAY(&q.asks, "[?may a run end|, or] with {}", i == 0, ending_text(p, &all->ending[i]));
-    SAY(&q.asks, "[?, or in further ways]?", all->more);
-    SAY(&q.ending, "no run without faults ends like that[?. This one ends with {}]", of_run.n > 0,
-        ending_text(p, shown));
+    SAY(&q.asks, "may a run end with {}, or in [?more than ]{#other way|other ways}?", ending_text(p, shown), all->more,
+        n_others);
+    SAY(&q.ending, ". Other runs end with:{}", others);
     return q;
 }
 

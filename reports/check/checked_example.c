@@ -134,8 +134,9 @@ struct text cell_example(const struct checked *k, const struct design *d, const 
         SAY(&t, "[  {}\n]", fault_sums_note(d->c, x.r));
     if (cell->kind == CELL_HALF_DONE && x.c != NULL && x.c->sim.n_faults > 0)
         SAY(&t, "[  {}\n]", after_restart(d, cell, &x));
-    if (x.r != NULL && !x.always_false && k->fix.text == NULL && d->answer != NULL)
-        SAY(&t, "[  {}\n]", result_ignore_advice(x.r));
+    if (x.r != NULL && !x.always_false && d->answer != NULL &&
+        (k->fix.text == NULL || x.r->result.kind == RESULT_WRONG))
+        SAY(&t, "[  {}\n]", result_advice(x.r));
     for (uint32_t i = 0; i < reason.n_notes; i++)
         SAY(&t, "  note: {}\n", &reason.note[i]);
     reason_done(&t, &reason);
@@ -209,7 +210,7 @@ struct text cell_exact_harm(const struct design *d, const struct check_cell *cel
         SAY(&harm, "give two holders the same token, so that no store can tell them apart");
     else if (v != NULL && v->invariant == INV_SINGLE_GRANT)
         harm = too_many_holders(x.c, v->resource);
-    else if (v != NULL && v->invariant == INV_RIGHT_RESULT)
+    else if (v != NULL && RULES_OF_BAD_ENDS >> v->invariant & 1)
         harm = result_harm(x.r);
     cell_run_free(&x);
     return harm;

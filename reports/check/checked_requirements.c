@@ -64,6 +64,8 @@ static const char *const rule_sentence[INVARIANTS] = {
     [INV_SINGLE_ACTOR] = "nobody works under [{name:shown}|a lock] after it has gone to another",
     [INV_NO_LOCK_FOREVER] = "the lock of a crashed holder becomes free again",
     [INV_RIGHT_RESULT] = "the data and the side effects end as without faults",
+    [INV_NEVER_STUCK] = "no worker is stuck for ever",
+    [INV_ONLY_HOLDER_WORKS] = "only the holder of a lock goes on with its work",
     [INV_AGREEMENT] = "no two decisions for one index differ",
     [INV_ASSERTION] = "the condition of each `expect` step is true",
     [INV_WHOLE_WORK] = "no work stays half done",
@@ -95,7 +97,7 @@ static name_id effect_of_line(const struct compiled *c, uint32_t line, struct ti
     for (uint32_t i = 0; i < p->n_own_lines; i++) {
         const struct expr_op *op = &p->exprs[p->own_lines[i].expr];
         if (p->own_lines[i].line == line && op->code == EX_FACT && op[1].code == EX_END &&
-            p->facts[op->arg].kind == FACT_EFFECTS) {
+            p->facts[op->arg].kind == FACT_EFFECTS && fact_key(&p->facts[op->arg]).tag == TAG_NONE) {
             *times = p->facts[op->arg].times;
             return (name_id)p->facts[op->arg].pattern.value[0];
         }
@@ -239,7 +241,7 @@ static const char *other_accepted_results(const struct design *d, enum requireme
     const struct model_plan *p = &d->c->model;
     if (state == REQUIREMENT_BROKEN)
         return NULL;
-    if (requirement_is_intact(state) && endings->n > 0)
+    if (requirement_is_intact(state) && (endings->has_question || endings->by_ignore_line))
         return "except in the endings that only a fault leads to";
     if (requirement_is_intact(state) && endings->by_requirement)
         return "or as your requirements allow";

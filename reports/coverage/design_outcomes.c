@@ -74,7 +74,7 @@ struct text outcome_text(const struct covered_design *c, const struct covered_ou
         return PHRASE("is acknowledged just before its server fails");
     if (one->is.line == one->at.line)
         return PHRASE("leads to the failure");
-    if (one->faults.rule_bit == RULE_BIT(INV_RIGHT_RESULT))
+    if (one->faults.rule_bit & RULES_OF_BAD_ENDS)
         return PHRASE("makes the last change to a wrong result");
     return PHRASE("violates [{}|a requirement]", cell_rule_name(c->d, &one->faults));
 }

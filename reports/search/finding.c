@@ -369,7 +369,7 @@ static void add_notes(struct text *t, const struct finding_told *f)
     if (is_error(f->z->culprit))
         add_error(t, f);
     SAY(t, "[The C code died {:shown}\n][?|[{}\n]][{}\n]", f->death,
-        (culprit_bit(f->z->culprit) & RULES_OF_RESULTS) != 0, as_sentence(result_note(r)), result_ignore_advice(r));
+        (culprit_bit(f->z->culprit) & RULES_OF_RESULTS) != 0, as_sentence(result_note(r)), result_advice(r));
     if (is_excused(f))
         SAY(t, "{}\n", as_sentence(result_excuse_note(r)));
     SAY(t, "[?{}\n]{}[{}\n]", f->severity == SEVERITY_NOT_COMPARED, as_sentence(PHRASE(WHY_NOT_COMPARED)),

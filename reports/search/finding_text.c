@@ -167,10 +167,10 @@ static bool has_split_brain(const struct run *r)
     return false;
 }
 
-static bool is_stall(const struct finding_told *f, const struct run *r)
+static bool is_stall(const struct finding_told *f)
 {
     const uint32_t rule = f->z->culprit.invariant;
-    return rule == INV_RIGHT_RESULT ? r->result.kind == RESULT_STUCK : is_deadline(&f->target->sp->c.model, rule);
+    return rule == INV_NEVER_STUCK || is_deadline(&f->target->sp->c.model, rule);
 }
 
 /* The sentence comes from a run of the file itself, so it has the times that the user will see there. */
@@ -186,7 +186,7 @@ static int describe_split_brain(struct finding_made *m)
     if (m->split_brain.n > 0)
         m->of.split_brain = text_c(&m->split_brain);
     m->of.is_overlap = r != NULL && m->split_brain.n > 0 && (!has_split_brain(r) || m->of.stopped_clock[0] != '\0');
-    m->of.is_only_stall = m->of.is_overlap && is_stall(&m->of, r);
+    m->of.is_only_stall = m->of.is_overlap && is_stall(&m->of);
     m->of.is_split_later = r != NULL && split_brain_comes_after(r, m->of.z->culprit.invariant);
     m->of.death = finding_death(r);
     if (r != NULL && r->model.native != NULL && r->as_expected && !looking_stopped() &&

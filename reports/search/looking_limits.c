@@ -99,21 +99,6 @@ static void answer_unused(const struct target *target)
     run_free(r);
 }
 
-/* A refund in an error handler, for example, is in no run without faults, so only a requirement can judge it. */
-static void answer_uncompared(const struct target *target)
-{
-    const struct result_judge *judge = target->sp->c.judge;
-    struct text names = {0};
-    struct subject subject;
-    for (uint32_t i = 0; judge != NULL && i < result_subjects(judge); i++) {
-        result_subject(judge, i, &subject);
-        if (subject.left_out == LEFT_AFTER_FAILURE && !subject.stated)
-            SAY(&names, "[? or ]`{:shown}`", names.n > 0, (const char *)subject.text);
-    }
-    answer_add(ANSWER_NOTE, target->name,
-               PHRASE("[only a failure leads to {}, and no requirement says when that is right]", names));
-}
-
 static void add_usual_limits(struct text *t, const struct space *sp)
 {
     SAY(t,
@@ -137,7 +122,6 @@ void looking_add_limits(struct text *t, const struct target *target)
     t->failed |= arena.failed;
     answer_caveats(target, &all);
     answer_unused(target);
-    answer_uncompared(target);
     add_usual_limits(t, sp);
     SAY(t, "[    {}\n][?    [?rules that are violated without harm|rules that --find does not name]\n]",
         caveats_text(&all, USUAL_LIMITS), target->goal.harm || target->goal.rules != 0, target->goal.harm);

@@ -57,11 +57,6 @@ static bool is_count_of_rows(struct result_place place)
 {
     return place.kind == PLACE_ROWS || place.kind == PLACE_COUNT;
 }
-/* A result has such a place, but it is gone when an `at end` line looks. */
-static bool expires(const struct model_plan *p, struct result_place place)
-{
-    return (place.kind == PLACE_CELL || is_count_of_rows(place)) && p->tables[place.index].expiry != 0;
-}
 static bool values_differ(struct value a, struct value b) { return a.tag != b.tag || a.v != b.v; }
 
 /* A result leaves out a count that is 0. */
@@ -88,7 +83,7 @@ struct text changed_condition(const struct model_plan *p, struct result_pair x)
 
 struct text equality_condition(const struct model_plan *p, struct result_place place, struct value v)
 {
-    if (!is_key_or_cell(place) || v.tag == TAG_NS || expires(p, place))
+    if (!is_key_or_cell(place) || v.tag == TAG_NS || place_expires(p, place))
         return (struct text){0};
     return PHRASE("{} = {}", result_place_text(p, place), literal(p, place, v));
 }
@@ -163,9 +158,9 @@ static bool is_transfer(struct result_judge *j, const struct two_places *two)
 static struct text whole_work_condition(const struct model_plan *p, struct result_judge *j,
                                         const struct two_places *two)
 {
-    if (expires(p, two->place[1]))
+    if (place_expires(p, two->place[1]))
         return (struct text){0};
-    if (expires(p, two->place[0]))
+    if (place_expires(p, two->place[0]))
         return has_condition(j, two->place[1]) && tells_apart(j, two, changes_second)
                    ? changed_condition(p, (struct result_pair){two->place[1], .b = two->first[1]})
                    : (struct text){0};
@@ -231,20 +226,9 @@ static struct text entry_text(const struct model_plan *p, const struct result_en
 struct text ending_text(const struct model_plan *p, const struct other_ending *ending)
 {
     struct text t = {0};
-    for (uint32_t i = 0; i < ending->n; i++)
-        SAY(&t, "[?[? and|,] ]{}", i > 0, i + 1 == ending->n, entry_text(p, &ending->entry[i]));
+    for (uint32_t i = 0; i < ending->is.n; i++)
+        SAY(&t, "[?[? and|,] ]{}", i > 0, i + 1 == ending->is.n, entry_text(p, &ending->entry[i]));
     return t;
-}
-
-/* Empty for a job, a row, or a side effect with a key. */
-static struct text entry_condition(const struct model_plan *p, const struct result_entry *e)
-{
-    if (e->place.kind == PLACE_EFFECT && e->place.tag == TAG_NONE && e->value.v > 0)
-        return PHRASE("effect {:quoted} [?once|{} times]", p->sim->names->text[e->place.index], e->value.v == 1,
-                      e->value.v);
-    if (is_count_of_rows(e->place))
-        return PHRASE("(count {}) = {}", result_place_text(p, e->place), e->value.v);
-    return equality_condition(p, e->place, e->value);
 }
 
 static struct text condition_against(const struct model_plan *p, const struct result *calm,
@@ -252,22 +236,61 @@ static struct text condition_against(const struct model_plan *p, const struct re
 {
     struct text all = {0};
     bool differs = false;
-    for (const struct result_entry *e = ending->entry; e < ending->entry + ending->n; e++) {
-        const struct text one = entry_condition(p, e);
+    for (const struct result_entry *e = ending->entry; e < ending->entry + ending->is.n; e++) {
+        const bool has_plain_name = e->place.kind != PLACE_ROW && (e->place.kind != PLACE_EFFECT || e->value.v > 0);
+        const struct text one = has_plain_name ? entry_condition(p, e) : (struct text){0};
         differs |= one.n > 0 && values_differ(e->value, or_zero(e->place, result_value(calm, e->place)));
         SAY(&all, "[[? and ]{}]", all.n > 0, one);
     }
     return PHRASE("[?not ({})]", differs, all);
 }
 
-struct question_words ending_question(const struct compiled *c, const struct result_judge *j,
+static struct answer_words ignore_answer(const struct result_judge *j, const char *if_so, uint32_t subject)
+{
+    struct subject ignored;
+    result_subject(j, subject, &ignored);
+    return (struct answer_words){PHRASE("If {}, add:", if_so), PHRASE("ignore {:shown}", (const char *)ignored.text)};
+}
+
+/* A line is offered if it can list all endings. Those that have no new value may also wait for a second question. */
+struct answer_words endings_answer(const struct compiled *c, struct result_judge *j, const struct other_ending *endings,
+                                   uint32_t n, bool has_more)
+{
+    uint32_t culprit = 0, log = NONE32;
+    bool all_have_lines = !has_more, all_new_have_lines = !has_more;
+    for (const struct other_ending *e = endings; e < endings + n; e++) {
+        if (e->is.is_accepted)
+            continue;
+        culprit = e->is.culprit > culprit ? e->is.culprit : culprit;
+        log = log == NONE32 || e->is.log == log ? e->is.log : 0;
+        all_have_lines &= ending_has_line(e);
+        all_new_have_lines &= e->is.culprit == 0 || ending_has_line(e);
+    }
+    if (log != 0)
+        return ignore_answer(j, "that does not matter, as for a log or an alert", log - 1);
+    struct text condition = {0};
+    const bool searches_judge_line = c->model.language >= 2;
+    if (searches_judge_line && (culprit != 0 ? all_new_have_lines : all_have_lines))
+        condition = endings_condition(c, j, endings, n);
+    if (condition.n > 0)
+        return (struct answer_words){PHRASE("If it may, add this line. It lists all that such a run has changed:"),
+                                     PHRASE("at end: expect {}", condition)};
+    text_free(&condition);
+    if (culprit != 0)
+        return ignore_answer(j, "it may, and that data needs no comparison", culprit - 1);
+    return ignore_rule_answer("it may", doubt_rule_name[DOUBT_ENDING]);
+}
+
+struct question_words ending_question(const struct compiled *c, struct result_judge *j,
                                       const struct other_ending *ending)
 {
     return (struct question_words){
         .asks = PHRASE("may a run end with {}?", ending_text(&c->model, ending)),
-        .ending = PHRASE("no run without faults ends like this one"),
+        .ending = PHRASE("[?the workers end like this without faults too, but never if they run one after another|no "
+                         "run without faults ends like this one]",
+                         ending->is.is_calm),
         .no = requirement_answer("it may not", condition_against(&c->model, result_without_faults(j), ending)),
-        .yes = ignore_rule_answer("it may", doubt_rule_name[DOUBT_ENDING])};
+        .yes = endings_answer(c, j, ending, 1, false)};
 }
 
 struct question_words run_question(const struct run *r, uint32_t question)

@@ -33,8 +33,11 @@ struct question_words half_done_question(const struct compiled *c, struct result
                                          const struct result_verdict *v);
 struct question_words plain_half_done_question(void); /* about no particular run */
 /* For an ending that only a fault leads to. */
-struct question_words ending_question(const struct compiled *c, const struct result_judge *j,
+struct question_words ending_question(const struct compiled *c, struct result_judge *j,
                                       const struct other_ending *ending);
+/* How to accept these n endings. `has_more`: there are others, which are not known. */
+struct answer_words endings_answer(const struct compiled *c, struct result_judge *j, const struct other_ending *endings,
+                                   uint32_t n, bool has_more);
 /* Either of those two, for a run whose judgement raises it. question: ASKS_x. */
 struct run;
 struct question_words run_question(const struct run *r, uint32_t question);
@@ -52,5 +55,20 @@ struct text ending_text(const struct model_plan *p, const struct other_ending *e
 struct text changed_condition(const struct model_plan *p, struct result_pair x);
 /* The condition that a key or cell has this value. Empty for another place, or for a time. */
 struct text equality_condition(const struct model_plan *p, struct result_place place, struct value v);
+
+/* --- ending_line.c --- */
+
+static inline bool ending_has_line(const struct other_ending *e) { return e->is.n_listed > 0 && e->is.unusual != 0; }
+
+/* The condition for those of the n endings that have a line. It also allows each with the names of two alike nodes
+ * swapped. Empty: there are none, or too many. */
+struct text endings_condition(const struct compiled *c, struct result_judge *j, const struct other_ending *endings,
+                              uint32_t n);
+/* One ending without a guard, as in `db/n = 20 and effect "mail" 2 times`. Empty: no line can list it. */
+struct text ending_condition(const struct model_plan *p, const struct other_ending *ending);
+/* Whether the two are the same, or become so if the names of alike nodes are swapped. */
+bool endings_differ_only_in_names(const struct compiled *c, const struct other_ending *a, const struct other_ending *b);
+/* The condition that the place has this value. Empty if the language cannot say that. */
+struct text entry_condition(const struct model_plan *p, const struct result_entry *e);
 
 #endif

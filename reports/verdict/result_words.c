@@ -11,6 +11,7 @@
 
 #include "model/tables/statement.h"
 #include "reports/text/template.h"
+#include "reports/verdict/question_words.h"
 #include "scenarios/src/runner/judgement.h"
 
 static struct value text_value(name_id name) { return (struct value){name, TAG_TEXT}; }
@@ -193,18 +194,6 @@ static bool only_claims_set(const struct model_plan *p, struct result_place plac
     return true;
 }
 
-static const struct record *first_dead_job(const struct run *r)
-{
-    uint32_t n;
-    const struct record *trace = sim_trace(r->sim, &n);
-    for (uint32_t i = 0; i < n; i++)
-        if (trace[i].verb == V_DEAD_LETTERS)
-            return &trace[i];
-    return NULL;
-}
-
-/* `ignore` is not offered if it would hide a real problem: another rule shows harm, the file has a requirement on
- * the subject, no other data would be compared, or half-done work left a value missing. */
 /* The run without faults is left unjudged, because a search shares its judge, which keeps only the last result. */
 static bool differs_from_calm(const struct run *r, struct result_pair *out)
 {
@@ -244,17 +233,13 @@ struct text result_excuse_note(const struct run *r)
                   refused_write(r, pair.place), difference(&r->c->model, &pair));
 }
 
-struct text result_ignore_advice(const struct run *r)
+/* `ignore` is not offered if it would hide a real problem: the file has a requirement on the subject, no other data
+ * would be compared, or half-done work left a value missing. */
+static struct text ignore_advice(const struct run *r)
 {
     const struct result_verdict *v = &r->result;
     struct subject subject;
     bool differs = (v->kind == RESULT_WRONG || v->kind == RESULT_HALF_DONE) && v->only_difference;
-    if ((r->judgement.harms | v->excused) & ~(RULES_OF_RESULTS | ALWAYS_WANTED))
-        return (struct text){0};
-    if (v->by_handler)
-        return PHRASE("A failure handler led to this ending[, in which {of} has used up its attempts]. If it is a "
-                      "proper one, write an `at end` line that says what must be true of all the data that it changes.",
-                      &r->c->sim, first_dead_job(r));
     if ((!differs || v->differs.place.kind == PLACE_JOB) && v->kind != RESULT_LATE_EFFECT)
         return (struct text){0};
     struct subject other;
@@ -273,4 +258,21 @@ struct text result_ignore_advice(const struct run *r)
     return PHRASE(
         "If that does not matter to you, as for [?a notice|a counter or a log], add the line `ignore {:shown}`.",
         subject.is_effect, (const char *)subject.text);
+}
+
+struct text result_advice(const struct run *r)
+{
+    const struct result_verdict *v = &r->result;
+    if ((r->judgement.harms | v->excused) & ~(RULES_OF_RESULTS | ALWAYS_WANTED))
+        return (struct text){0};
+    struct text advice = ignore_advice(r);
+    if (advice.n > 0 || v->kind != RESULT_WRONG || v->wrong_ending == NULL || r->judgement.harms & ALWAYS_WANTED)
+        return advice;
+    if (v->wrong_ending->is.n_listed > 0)
+        return PHRASE("If this ending is right, list it beside the others: `at end: expect OTHERS or ({})`.",
+                      ending_condition(&r->c->model, v->wrong_ending));
+    struct subject subject;
+    result_subject(r->judge, result_subject_of(r->judge, v->differs.place), &subject);
+    return PHRASE("If this ending is right, write a requirement for that data, and add `ignore {:shown}`.",
+                  (const char *)subject.text);
 }

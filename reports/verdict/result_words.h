@@ -26,8 +26,8 @@ struct text result_note(const struct run *r);
  * one without faults, because a worker that failed may be left out. The note then gives the difference. */
 bool result_is_as_without_faults(const struct run *r);
 struct text result_excuse_note(const struct run *r);
-/* Offers the line `ignore PLACE`, if that would make this run right. Else it is empty. */
-struct text result_ignore_advice(const struct run *r);
+/* How to state that the ending is right, if only the comparison of results objects to it. Else it is empty. */
+struct text result_advice(const struct run *r);
 
 #define WHY_NOT_COMPARED                                                                                       \
     "whether this is harm depends on how the run ends, which is judged only for up to five workers and a few " \

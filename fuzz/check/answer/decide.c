@@ -127,9 +127,12 @@ static bool learn(struct answer *a, const struct design *searched, const struct 
             reached = (struct search_reach){.branches = reached.branches,
                                             .tested = reached.tested,
                                             .done = reached.done,
+                                            .endings = reached.endings,
                                             .left_out = reached.left_out,
                                             .assumed_start = reached.assumed_start,
                                             .broken_by_order = reached.broken_by_order};
+        if (row == ROW_SEVERAL)
+            memset(reached.endings.skipped, 0, sizeof reached.endings.skipped);
         reached_join(&a->reached, &reached);
         if (searched->cell[row].kind != CELL_HARM && searched->cell[row].kind != CELL_HALF_DONE)
             continue;

@@ -183,8 +183,6 @@ uint32_t find_doubts(const struct design *d, const struct answer *a)
     for (uint32_t i = 0; i < result_subjects(d->judge); i++)
         if (result_repeat_is_doubtful(d->judge, i))
             doubts |= UINT32_C(1) << DOUBT_REPEATS;
-    if (a->reached.endings.n > 0)
-        doubts |= UINT32_C(1) << DOUBT_ENDING;
     if (a->reached.mishaps & MISHAP_DEADLOCK && gives_up_a_transaction(&d->c->model))
         doubts |= UINT32_C(1) << DOUBT_DEADLOCK;
     if (order_is_doubtful(d, &(struct result_pair){0}))
@@ -203,5 +201,8 @@ uint32_t find_doubts(const struct design *d, const struct answer *a)
     for (uint32_t i = 0; i < a->caveats.list.n; i++)
         if (caveat_table[a->caveats.list.row[i].kind].doubt != DOUBTS) /* DOUBTS: this caveat is no doubt */
             doubts |= UINT32_C(1) << caveat_table[a->caveats.list.row[i].kind].doubt;
-    return doubts & ~d->c->confirmed;
+    doubts &= ~d->c->confirmed;
+    if (a->reached.endings.has_question) /* the judge has left out those that an `ignore` line accepts */
+        doubts |= UINT32_C(1) << DOUBT_ENDING;
+    return doubts;
 }

@@ -160,20 +160,22 @@ static struct watched watched_by(const struct design *d, const struct uses *u, u
     case INV_TOKEN_ORDER: return u->lock;
     case INV_AGREEMENT:
     case INV_ASSERTION: return (struct watched){plan_states(p) >> rule & 1, NULL};
-    case INV_RIGHT_RESULT: return (struct watched){false, NULL}; /* its parts are listed instead */
+    case INV_RIGHT_RESULT:
+    case INV_NEVER_STUCK:
+    case INV_ONLY_HOLDER_WORKS: return (struct watched){false, NULL}; /* list_results() has their parts */
     case INV_WHOLE_WORK: return (struct watched){scope->judges_whole_work, NULL};
     default: return (struct watched){d->c->signs >> rule & 1, NULL}; /* the case names it, as in `holds and RULE` */
     }
 }
 
-static void list_results(const struct design *d, const struct uses *u, struct answer *a)
+static void list_results(const struct design *d, const struct uses *u, rule_set judged, struct answer *a)
 {
     struct subject s;
-    if (u->granter.any || u->server.any)
-        (void)listed(a, of_rule(INV_RIGHT_RESULT, TOPIC_PROGRESS, u->granter.any ? u->granter.name : u->server.name));
-    if (d->c->model.leadership != 0)
-        (void)listed(a, of_rule(INV_RIGHT_RESULT, TOPIC_ONE_LEADER, NULL));
-    for (uint32_t i = 0; i < result_subjects(d->judge); i++) {
+    if (judged >> INV_NEVER_STUCK & 1 && (u->granter.any || u->server.any))
+        (void)listed(a, of_rule(INV_NEVER_STUCK, TOPIC_PROGRESS, u->granter.any ? u->granter.name : u->server.name));
+    if (judged >> INV_ONLY_HOLDER_WORKS & 1 && d->c->model.leadership != 0)
+        (void)listed(a, of_rule(INV_ONLY_HOLDER_WORKS, TOPIC_ONE_LEADER, NULL));
+    for (uint32_t i = 0; judged >> INV_RIGHT_RESULT & 1 && i < result_subjects(d->judge); i++) {
         result_subject(d->judge, i, &s);
         const bool is_compared = s.left_out == LEFT_IN;
         if (is_compared && !s.is_queue && !s.expires && !s.is_saved)
@@ -194,10 +196,10 @@ bool list_requirements(const struct design *d, struct answer *a)
         (void)listed(a, of_own_line(&c->model, &c->model.own_lines[i]));
     for (uint32_t rule = 0; rule < INVARIANTS; rule++) {
         const struct watched w = watched_by(d, &u, rule);
+        if (rule == INV_RIGHT_RESULT)
+            list_results(d, &u, judged, a);
         if (c->ignored_rules >> rule & 1)
             listed(a, of_rule(rule, TOPIC_RULE, w.name))->state = REQUIREMENT_IGNORED;
-        else if (judged >> rule & 1 && rule == INV_RIGHT_RESULT)
-            list_results(d, &u, a);
         else if (judged >> rule & 1 && w.any)
             (void)listed(a, of_rule(rule, TOPIC_RULE, w.name));
     }
@@ -235,7 +237,7 @@ static struct requirement broken_by(const struct run *r, uint32_t rule)
 {
     if (rule >= INVARIANTS)
         return of_own_line(&r->model, r->evidence[rule - INVARIANTS].breach.line);
-    if (rule != INV_RIGHT_RESULT)
+    if (!(RULES_OF_BAD_ENDS >> rule & 1))
         return of_rule(rule, TOPIC_RULE, NULL);
     if (r->result.kind == RESULT_LATE_EFFECT)
         return of_rule(rule, TOPIC_EFFECT_UNDER_LOCK, r->c->sim.names->text[r->result.about]);

@@ -144,6 +144,17 @@ static void list_uncompared(const struct design *d, struct answer *a)
     }
 }
 
+static bool is_asked_with_an_ending(const struct design *d, const struct answer *a, uint32_t subject)
+{
+    for (uint32_t i = 0; i < a->reached.endings.n; i++) {
+        const struct other_ending ending = endings_get(&a->reached.endings, i);
+        for (uint32_t k = 0; k < ending.is.n && !ending.is.is_accepted; k++)
+            if (result_subject_of(d->judge, ending.entry[k].place) == subject)
+                return true;
+    }
+    return false;
+}
+
 /* A result says only whether a job is open. So a job that ends as "failed" looks like one that ends as "done". */
 static void list_ends_of_jobs(const struct design *d, struct answer *a)
 {
@@ -158,7 +169,7 @@ static void list_ends_of_jobs(const struct design *d, struct answer *a)
                 first = end;
             differ |= end.state != first.state;
         }
-        if (differ)
+        if (differ && !is_asked_with_an_ending(d, a, first.subject))
             *LIST_ADD(&a->arena, &a->unjudged) = (struct uncompared){.subject = first.subject,
                                                                      .kind = UNCOMPARED_JOB_END};
     }

@@ -27,7 +27,7 @@ static bool is_raised(enum doubt doubt, const struct model_plan *p, const struct
                       const struct excused *excused)
 {
     switch (doubt) {
-    case DOUBT_ENDING: return j != NULL && result_endings(j)->n > 0;
+    case DOUBT_ENDING: return j != NULL && result_endings(j)->has_question;
     case DOUBT_SKIPPED: return j != NULL && result_endings(j)->skipped[0] != 0;
     case DOUBT_LATE: return j != NULL && has_late_effect(p, j);
     case DOUBT_DEADLOCK: return p->ran[ran_mishaps(p)] & MISHAP_DEADLOCK;

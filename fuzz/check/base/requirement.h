@@ -31,7 +31,7 @@ enum requirement_state {
 enum requirement_topic {
     TOPIC_LINE, /* one `always` or `at end` line */
     TOPIC_RULE,
-    TOPIC_EFFECT, /* this and the next five are the parts of right-result */
+    TOPIC_EFFECT, /* this and the next five are the parts of RULES_OF_BAD_ENDS */
     TOPIC_EFFECT_UNDER_LOCK,
     TOPIC_DATA,
     TOPIC_PROGRESS,

@@ -64,7 +64,7 @@ static const struct side_example *plainest_of_rows(const struct design *d, uint3
         if (its->n_lines > 0 && (best->n_lines == 0 || its->n_lines < best->n_lines))
             best = its;
     }
-    return best;
+    return best->n_lines > 0 ? best : &d->cell[ROW_SEVERAL].search.reached.doubtful_run[i];
 }
 
 /* `lines` is a value of --only, which has "; " between its lines. */

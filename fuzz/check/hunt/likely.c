@@ -32,7 +32,7 @@ struct counterexample search_fixed_lengths(struct row_search *search, uint32_t l
 
 struct counterexample search_wrong_result(struct row_search *search)
 {
-    const struct explore_options o = {.wanted = search->harms & RIGHT_RESULT_WANTED, .work = SMALL_SEARCH_WORK};
+    const struct explore_options o = {.wanted = search->harms & RULES_OF_BAD_ENDS, .work = SMALL_SEARCH_WORK};
     const struct explored searched = explore_fixed_lengths(search, o);
     return counterexample_of(&searched);
 }

@@ -74,6 +74,7 @@ static struct counterexample without_needless_faults(struct row_search *search, 
 static bool was_judged(const struct player *p) { return p->whole && p->run->result.kind != RESULT_NOT_COMPARED; }
 
 struct several_faults {
+    struct doubt_watch *watch;
     uint64_t runs;             /* a sample may draw fewer faults, or some that never strike, and does not count then */
     struct discovery by_order; /* the first sample whose harm was due to the order. schedule.n is 0: there was none */
 };
@@ -81,6 +82,7 @@ struct several_faults {
 static void watch_several(void *context, const struct player *p)
 {
     struct several_faults *seen = context;
+    (void)watch_for_doubts(seen->watch, &p->made);
     seen->runs += was_judged(p) && schedule_faults(p->sp, &p->made) > 1;
     if (p->is_due_to_order && seen->by_order.schedule.n == 0)
         seen->by_order = (struct discovery){.schedule = p->made, .culprit = p->culprit};
@@ -90,7 +92,7 @@ void sample_several_faults(struct row_search *search)
 {
     struct space *sp = search->sp;
     struct check_cell *cell = search->cell;
-    struct several_faults seen = {0};
+    struct several_faults seen = {.watch = &search->watch};
     const bool has_faults = sp->first_late > 0;
     cell->kind = has_faults ? CELL_NOT_TRIED : CELL_ABSENT;
     if (!has_faults || sp->at_most < 2)

@@ -545,7 +545,9 @@ static uint32_t doubts_to_watch(const struct cell_search *c)
     for (uint32_t i = 0; i < DOUBTS_OF_RUNS && !c->d->quick && c->row < ROW_OWN_FAULTS; i++)
         if (c->cell.search.reached.doubtful_run[i].n_lines == 0)
             doubts |= DOUBT_BIT(doubts_of_runs[i]);
-    return doubts & ~c->d->c->confirmed;
+    if (c->row == ROW_SEVERAL && !c->d->quick)
+        return DOUBT_BIT(DOUBT_ENDING);
+    return doubts & (~c->d->c->confirmed | DOUBT_BIT(DOUBT_ENDING));
 }
 
 static void search_in_space(struct cell_search *c, struct space *sp, struct check_cell *cell, bool varies_ties)
@@ -558,7 +560,9 @@ static void search_in_space(struct cell_search *c, struct space *sp, struct chec
     search->watch = (struct doubt_watch){&sp->c, &cell->search.reached.excused, .wanted = doubts_to_watch(c)};
     choose_rules(search, &c->cell);
     search_prepare(sp, search->harms, &cell->search.reached.excused);
-    result_look_for_endings(sp->c.judge, !d->quick && c->row != ROW_NONE && c->row != ROW_SEVERAL);
+    result_look_for_endings(sp->c.judge, d->quick                                      ? NO_ENDINGS
+                                         : c->row == ROW_NONE || c->row == ROW_SEVERAL ? NEW_VALUES
+                                                                                       : ALL_ENDINGS);
     const uint64_t events_for_endings = result_events_for_endings(sp->c.judge);
     sweep.skips_rounds = rounds_prepare(search);
     const bool is_instrumented = instrument(sp);
@@ -577,7 +581,7 @@ static void search_in_space(struct cell_search *c, struct space *sp, struct chec
     free(sp->c.model.ran);
     free(sp->c.model.differences);
     space_instrument(sp, NULL, NULL, NULL);
-    result_look_for_endings(sp->c.judge, false);
+    result_look_for_endings(sp->c.judge, NO_ENDINGS);
     space_note_excuses_in(sp, NULL);
 }
 

@@ -373,6 +373,7 @@ static bool told_here(uint32_t i)
         [INV_LINEARIZABLE] = true,    [INV_SINGLE_CLAIM] = true,      [INV_PROGRESS] = true,
         [INV_NO_LOCK_FOREVER] = true, [INV_SINGLE_PRIMARY] = true,    [INV_RIGHT_RESULT] = true,
         [INV_WHOLE_WORK] = true,      [INV_AGREEMENT] = true,         [INV_ASSERTION] = true,
+        [INV_NEVER_STUCK] = true,     [INV_ONLY_HOLDER_WORKS] = true,
     };
     return !elsewhere[i];
 }

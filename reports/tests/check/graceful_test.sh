@@ -30,13 +30,13 @@ END
 row() { grep -c "^  $1  " out; }
 
 check "an \`on failure\` that can catch an exception makes a search try one" 1 check work-never-throws.fence
-says "one exception in a job"
+says "One exception in a job can break"
 { cat work-never-throws.fence && echo 'may not throw'; } >refused.fence
 check "with \`may not throw\`, and no handler for SIGTERM, neither fault is tried" 0 check refused.fence -v
 if [ "$(row 'a deployment')" = 0 ] && ! grep -q '^  work throws an exception  .*safe' out; then good; else bad "has their rows"; fi
 sed 's/^    on failure:$/    on exception:/' work-never-throws.fence >handled.fence
 check "an \`on exception\` alone makes a search try it" 1 check handled.fence
-says "one exception in a job"
+says "One exception in a job can break"
 
 printf 'fencepost 2\nnode a b\na:\n  work 1s\n  on sigterm: go on\nb:\n  effect "x"\n  work 1s\nmay not crash\n' >one.fence
 echo 'always: expect effect "x" at most once' >>one.fence
@@ -62,8 +62,9 @@ w1, w2:
   complete job
 END
 check "a job that throws until it is dead is named" 0 explain dead.fence --only 'at 0s: throw w2'
-says '"b" has used up its attempts'
-says 'as dead (token 1)   <- the violation'
+says '"b" ended as dead'
+check "run asks about its missing mail" 4 run dead.fence --only 'at 0s: throw w2'
+says 'job "b" dead'
 check "a throw that comes too late gets a note" 0 run dead.fence --only 'at 3s: throw w2' --only 'at 6s: throw w1'
 says "did nothing, because the node had no"
 printf 'w1.hook:\n  on sigterm: fail job\n' >>dead.fence

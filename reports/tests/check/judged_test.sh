@@ -35,7 +35,8 @@ follow 'at end'
 answers "the advised line finds the order that is paid and refunded" 1
 like uncompared-refund '' 'at end: expect orders/1.state = "paid" or effect "refund" at least once' 'may drop'
 answers "a lower bound says nothing of a refund too many" 4
-says 'UNDECIDED, one question: does it matter how often "refund" happens'
+says 'UNDECIDED, one question: may a run end with "refund" done 1 time'
+says 'effect "refund" once and orders/1.state = "paid"'
 
 two_orders() {
     design 'case today with effect-key' 'node client restart after 1s' 'node shop restart after 1s' 'until 40s' 'client:' \
@@ -204,6 +205,8 @@ beside_heartbeat() {
 beside_heartbeat 500ms
 check "two leaders are found beside a slow heartbeat" 1 exhaust -k 0 design.fence
 beside_heartbeat 5ms
+check "and beside a fast one" 1 exhaust -k 0 design.fence
+beside_heartbeat 500us
 check "a heartbeat that ends the watch for two leaders early leaves the run undecided" 4 exhaust -k 0 design.fence
 says 'some results were not compared'
 

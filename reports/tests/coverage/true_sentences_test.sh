@@ -31,8 +31,8 @@ sed '/^store/d; s/write db\/report me/effect "mail"/; s/effect "log.*/effect "ma
 check "a side effect that also happens on time is still compared there" 1 check usual.fence -j 1 --work 1%
 says '"mail"'
 sed '/ leader/d' lease-check.fence >unlocked.fence
-check "so is one behind a clock that checks no lease" 1 check unlocked.fence -j 1 --work 1%
-says 'violated    "log: lease is over"'
+check "so is one behind a clock that checks no lease" 4 check unlocked.fence -j 1 --work 1%
+says 'may a run end with "log: lease is over" done'
 sed '/^may skew/d; s/pause w1 w2/pause w1/; s/^lock /case today with store-token\
 &/' lease-check.fence >fenced.fence
 check "a side effect that is not compared is a question" 4 check fenced.fence -j 1

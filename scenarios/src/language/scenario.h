@@ -154,8 +154,9 @@ struct compiled {
     const struct scenario *scenario; /* which it borrows from */
     const char *name;                /* of the case */
     uint32_t line;
-    bool violates; /* the case says so; else `holds` */
-    bool to_mend;  /* ... `until mended`: it may hold as well */
+    bool violates;           /* the case says so; else `holds` */
+    bool calls_ending_wrong; /* it says `violates right-result`, so a new ending of its run is no question */
+    bool to_mend;            /* ... `until mended`: it may hold as well */
     uint32_t n_expected;
     struct expected_violation expected[VIOLATIONS_MAX];
     rule_set signs;        /* bit INV_x: signs the case names (`holds and single-actor`, `violates single-actor`) */

@@ -1,12 +1,18 @@
 /* SPDX-License-Identifier: MIT
  *
- * after_failure.c - finds the steps that only a failure leads to, by forward reachability: see after_failure_part.h.
+ * after_failure.c - finds the steps that only a failure leads to, and the data that no other step writes.
  *
- * The search enters none of the user's handlers. It also stops at an `if` whose outcome may depend on a failure, or on
- * a clock: such a variable is *tainted*. Each iteration only adds marks, so it ends. The same search says which
- * processes never end by themselves (find_services() in result.h).
+ *     write db/b 1
+ *       on timeout: write db/errors 1
+ *
+ * No run without faults changes db/errors. So each value of it is a new ending, unless a requirement judges it
+ * (stated.c). subjects_part.h defines the other words.
+ *
+ * The search is by forward reachability. It enters none of the user's handlers. It also stops at an `if` whose outcome
+ * may depend on a failure, or on a clock: such a variable is *tainted*. Each iteration only adds marks, so it ends. The
+ * same search says which processes never end by themselves (find_services() in result.h).
  */
-#include "scenarios/src/oracle/after_failure_part.h"
+#include "scenarios/src/oracle/subjects_part.h"
 
 #include "model/plan/flow.h"
 #include "model/program/access.h"
@@ -205,8 +211,6 @@ const uint8_t *find_services(struct arena *arena, const struct model_plan *plan)
 
 /* --- what only failure handlers write ------------------------------------------------------------------------ */
 
-#define NO_SUBJECT (-1) /* the key of a failure value that a normal step writes too */
-
 static bool only_follows_failure(const struct subjects *subjects, uint32_t pc, const uint8_t *ran)
 {
     if (is_update_of_upsert(subjects->p, &subjects->p->code[pc])) /* it never runs as a step of its own */
@@ -214,58 +218,18 @@ static bool only_follows_failure(const struct subjects *subjects, uint32_t pc, c
     return subjects->after_failure[pc] && !ran[pc];
 }
 
-/* The value of an expression of this step. Its tag is TAG_NONE if that is no constant. */
-static struct value constant_value(const struct model_plan *plan, const struct instr *step, uint32_t expr)
-{
-    const bool is_capture = expr != NONE32 && plan->exprs[expr].code == EX_CAPTURE;
-    if (is_capture && plan->exprs[expr + 1].code == EX_END)
-        expr = captured_expr(plan, step, &plan->exprs[expr]);
-    if (!expr_is_constant(plan, expr))
-        return (struct value){0, TAG_NONE};
-    return (struct value){plan->exprs[expr].imm, plan->exprs[expr].tag};
-}
-
-static void note_handler_writes(struct arena *arena, struct subjects *subjects, uint32_t pc)
-{
-    const struct instr *step = &subjects->p->code[pc];
-    for (struct written written = {0}; next_written(subjects, step, &written);) {
-        const struct value value = constant_value(subjects->p, step, written.expr);
-        subjects->compensates[pc] = true;
-        if (value.tag != TAG_NONE)
-            *LIST_ADD(arena, &subjects->failure_value) = (struct result_entry){{.key = written.subject}, value};
-    }
-}
-
-static void forget_failure_value(struct subjects *subjects, uint32_t subject, struct value value)
-{
-    for (uint32_t i = 0; i < subjects->failure_value.n; i++) {
-        struct result_entry *entry = &subjects->failure_value.row[i];
-        if (entry->place.key == subject && entry->value.tag == value.tag && entry->value.v == value.v)
-            entry->place.key = NO_SUBJECT;
-    }
-}
-
-void leave_out_after_failure(struct arena *arena, struct subjects *subjects, const uint8_t *ran)
+void find_handler_data(struct arena *arena, struct subjects *subjects, const uint8_t *ran)
 {
     const struct model_plan *plan = subjects->p;
-    uint8_t *has_normal_write = arena_alloc(arena, subjects->n + 1);
     const uint8_t *is_late = find_late_effects(arena, subjects, ran);
     if (arena->failed)
         return;
-    for (uint32_t pc = 0; pc < plan->n_code; pc++)
-        if (subjects->of_user[pc] && only_follows_failure(subjects, pc, ran))
-            note_handler_writes(arena, subjects, pc);
-
-    for (uint32_t pc = 0; pc < plan->n_code; pc++) {
-        if (!subjects->of_user[pc] || only_follows_failure(subjects, pc, ran))
-            continue;
-        for (struct written written = {0}; next_written(subjects, &plan->code[pc], &written);) {
-            has_normal_write[written.subject] |= !is_late[pc];
-            forget_failure_value(subjects, written.subject, constant_value(plan, &plan->code[pc], written.expr));
-        }
-    }
-
     for (uint32_t subject = 0; subject < subjects->n; subject++)
-        if (!has_normal_write[subject] && subjects->left_out[subject] == LEFT_IN)
-            subjects->left_out[subject] = LEFT_AFTER_FAILURE;
+        subjects->of_handlers[subject] = subjects->left_out[subject] == LEFT_IN;
+    for (uint32_t pc = 0; pc < plan->n_code; pc++) {
+        if (!subjects->of_user[pc] || only_follows_failure(subjects, pc, ran) || is_late[pc])
+            continue;
+        for (struct written written = {0}; next_written(subjects, &plan->code[pc], &written);)
+            subjects->of_handlers[written.subject] = false;
+    }
 }

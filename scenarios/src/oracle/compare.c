@@ -7,13 +7,14 @@
  *
  *  1. It is the result of a whole reference run, and no job waits: right.
  *  2. The run has not settled: unjudged. verdict.c plays it on, and asks again.
- *  3. A side effect or an increment has happened more often than in any reference run: wrong.
+ *  3. Work was repeated (new_endings.c): wrong.
  *  4. Only work is missing, and a row of model/plan/excuse.h covers that: excused.
- *  5. Some place has a value that no reference run ends with, or no start has stopped and no job waits: wrong.
- *  6. Else it is half done.
+ *  5. The ending is merely new, or a line of the file lists it: an other ending.
+ *  6. Some place has a value that no reference run ends with, or no start has stopped and no job waits: wrong.
+ *  7. Else it is half done.
  *
- * The requirements of the file may judge the ending of 5 or 6 instead (stated.c). A run is stuck if a job waits, no
- * fault lasts, and a worker asks for that job in vain.
+ * Missing writes in 6 are a question if a requirement relates them to what was done (stated.c). A run is stuck if a job
+ * waits, no fault lasts, and a worker asks for that job in vain.
  *
  * A write that loses to a newer timestamp, as in `set at t where at < t`, has not failed. A worker that ignores a
  * failed write and goes on to its next change has not stopped, so that result is wrong.
@@ -95,15 +96,15 @@ static bool outage_may_explain(const struct result_judge *j, struct sim *sim, st
 
 /* Returns `kind`, which is wrong or half done, unless the missing work gets done after a recovery. */
 static enum result_kind unless_recoverable(struct result_judge *j, const struct judged_run *run,
-                                           struct reference_span span, enum result_kind kind,
-                                           struct result_verdict *verdict)
+                                           struct reference_span span, const struct classified *ending,
+                                           enum result_kind kind, struct result_verdict *verdict)
 {
     const bool job_waits = a_job_waits(j), in_outage = is_in_outage(j, run);
     if (!in_outage && !job_waits)
         return kind;
-    if (something_happened_too_often(j, span))
+    if (ending->kind == WORK_REPEATED || ending->kind == LISTED_BY_LINE)
         return kind;
-    if (kind == RESULT_WRONG && !outage_may_explain(j, run->sim, span, verdict))
+    if (kind == RESULT_WRONG && !ending->is_astray && !outage_may_explain(j, run->sim, span, verdict))
         return kind;
 
     const enum excuse reason = in_outage ? EXCUSE_OUTAGE : EXCUSE_JOB_WAITS;
@@ -119,7 +120,7 @@ static enum result_kind unless_recoverable(struct result_judge *j, const struct 
 static enum result_kind unless_starved(struct result_judge *j, const struct judged_run *run, enum result_kind kind,
                                        struct result_verdict *verdict)
 {
-    if (!a_job_waits(j) || run->fault_lasts)
+    if (!a_job_waits(j) || run->fault_lasts || ignores_rule(j, INV_NEVER_STUCK))
         return kind;
     if (!copy_run(j, run->sim, &j->later))
         return kind;
@@ -130,9 +131,10 @@ static enum result_kind unless_starved(struct result_judge *j, const struct judg
     return RESULT_STUCK;
 }
 
-/* Lines 4 to 6 at the top of this file. describe_difference() has filled the verdict. */
+/* Lines 4, 6 and 7 at the top of this file. describe_difference() has filled the verdict. */
 static enum result_kind classify_unmatched(struct result_judge *j, const struct judged_run *run,
-                                           struct reference_span span, struct result_verdict *verdict)
+                                           struct reference_span span, const struct classified *ending,
+                                           struct result_verdict *verdict)
 {
     ASSERT(run->has_settled && verdict->nearest != NULL);
     const bool is_half_done = verdict->each_is_possible && (run->stopped_midway || a_job_waits(j));
@@ -140,7 +142,7 @@ static enum result_kind classify_unmatched(struct result_judge *j, const struct 
 
     /* If a service is gone, such as the one that gives jobs back, a worker may ask in vain only until that restarts. */
     if (components_without_service(j, run->sim) != 0) {
-        const enum result_kind kind = unless_recoverable(j, run, span, unexcused, verdict);
+        const enum result_kind kind = unless_recoverable(j, run, span, ending, unexcused, verdict);
         if (kind != unexcused)
             return kind;
         return unless_starved(j, run, unexcused, verdict);
@@ -148,22 +150,34 @@ static enum result_kind classify_unmatched(struct result_judge *j, const struct 
     const enum result_kind kind = unless_starved(j, run, unexcused, verdict);
     if (kind != unexcused)
         return kind;
-    return unless_recoverable(j, run, span, unexcused, verdict);
+    return unless_recoverable(j, run, span, ending, unexcused, verdict);
 }
 
-/* Returns `kind`, unless the requirements of the file judge this ending in place of the comparison. */
-static enum result_kind unless_stated(struct result_judge *j, const struct judged_run *run, enum result_kind kind,
-                                      struct result_verdict *verdict)
+/* Returns `kind`, unless the ending is no harm by line 5, or a requirement makes its missing writes a question. A case
+ * that says `violates right-result` has answered that question. */
+static enum result_kind unless_merely_new(struct result_judge *j, const struct judged_run *run,
+                                          struct classified ending, enum result_kind kind,
+                                          const struct result_verdict *verdict)
 {
-    const bool handler_may_explain = kind == RESULT_WRONG || (kind == RESULT_HALF_DONE && !run->worker_stays_down);
-    verdict->by_handler = run->handler_wrote && handler_may_explain;
-    if (!verdict->by_handler && kind != RESULT_WRONG)
+    const bool may_be_new = kind == RESULT_WRONG
+                                ? !j->c->calls_ending_wrong
+                                : kind == RESULT_HALF_DONE && ending.is_astray && !ignores_rule(j, INV_WHOLE_WORK);
+    if (may_be_new && accept_ending(j, run->sim, &j->got, ending))
+        return RESULT_OTHER_ENDING;
+    if (kind != RESULT_WRONG || ending.kind != WORK_LOST || !line_relates_missing_writes(j, verdict->nearest))
         return kind;
-    const bool is_stated = requirements_judge_ending(j, verdict->nearest, verdict->by_handler);
-    if (!is_stated)
-        return kind;
-    note_other_ending(j, &j->got, SHOW_ALL_CHANGES);
+    note_other_ending(j, run->sim, &j->got, SHOW_ALL_CHANGES);
     return RESULT_OTHER_ENDING;
+}
+
+/* A new value is no harm, so the verdict names the place that shows the lost or repeated work. */
+static void blame(struct result_judge *j, const struct classified *ending, struct result_verdict *verdict)
+{
+    if (ending->kind >= MERELY_NEW || !result_pair_differs(&ending->blamed) ||
+        !value_is_new(j, verdict->differs.place, verdict->differs.a))
+        return;
+    verdict->differs = ending->blamed;
+    verdict->about = subject_owner(&j->subjects, subject_of_place(&j->subjects, ending->blamed.place));
 }
 
 /* The references in which the programs of lost replicas may stop early (lost_replicas.c). NULL: they do not apply. */
@@ -176,7 +190,7 @@ static const struct references *references_after_loss(struct result_judge *j, st
     const struct references *all = references_without(j, &usual->starts, lost, SERIAL_ALL);
     if (all == NULL || all->incomplete[SERIAL_ALL])
         return NULL;
-    if (survivor_could_repair(j, sim, all, nearest_reference(j, every_reference(usual))))
+    if (survivor_could_repair(j, sim, all, nearest_reference(j, &j->got, every_reference(usual))))
         return NULL;
     return all;
 }
@@ -198,7 +212,7 @@ static enum result_kind judge_unmatched(struct result_judge *j, struct judged_ru
         } else {
             /* Steps that a lost replica could not take are excused. Other results are compared with `after_loss`. */
             if (matches) {
-                const bool is_excused = excuse_differences(j, nearest_reference(j, span), EXCUSE_LOST_REPLICA);
+                const bool is_excused = excuse_differences(j, nearest_reference(j, &j->got, span), EXCUSE_LOST_REPLICA);
                 if (is_excused)
                     return RESULT_EXCUSED;
             }
@@ -208,29 +222,33 @@ static enum result_kind judge_unmatched(struct result_judge *j, struct judged_ru
     describe_difference(j, span, verdict);
     verdict->each_is_possible |= is_half_done_by_replica;
 
-    const bool too_often = something_happened_too_often(j, span);
+    const struct classified ending = classify_ending(j, run.sim, &j->got, span);
+    blame(j, &ending, verdict);
     /* Peers have no serial runs (peers.c), so no reference tells how many updates of their counters are due. */
-    if (!too_often && differs_only_in(j, verdict->nearest, j->of_peers)) {
+    if (ending.kind != WORK_REPEATED && differs_only_in(j, verdict->nearest, j->of_peers)) {
         const bool is_excused = excuse_differences(j, verdict->nearest, EXCUSE_PEERS);
         if (is_excused)
             return RESULT_EXCUSED;
     }
-    const enum result_kind kind = classify_unmatched(j, &run, span, verdict);
+    const enum result_kind kind = classify_unmatched(j, &run, span, &ending, verdict);
     if (run.lacks_some_starts && kind != RESULT_EXCUSED)
-        return RESULT_NOT_COMPARED;
-    if (too_often)
-        return kind;
-    return unless_stated(j, &run, kind, verdict);
+        return ending.kind == LISTED_BY_LINE && accept_ending(j, run.sim, &j->got, ending) ? RESULT_OTHER_ENDING
+                                                                                           : RESULT_NOT_COMPARED;
+    if (kind == RESULT_WRONG && (ending.kind < MERELY_NEW || j->c->calls_ending_wrong))
+        verdict->wrong_ending = describe_wrong_ending(j, run.sim, span);
+    return unless_merely_new(j, &run, ending, kind, verdict);
 }
 
 /* --- the search for a match, from cheap references to costly ones ------------------------------------------------- */
 
 /* Whether the runs of SERIAL_WHOLE already prove that a side effect has happened too often. */
-static bool is_plainly_wrong(const struct result_judge *j, const struct references *all)
+static bool is_plainly_wrong(struct result_judge *j, struct sim *sim, const struct references *all,
+                             struct classified *ending)
 {
-    if (all->n_whole == 0 || ignores_rule(j, INV_EFFECT_ONCE))
+    if (all->n_whole == 0 || ignores_rule(j, INV_EFFECT_ONCE) || !exceeds_every_reference(j, all, &j->got))
         return false;
-    return something_happened_too_often(j, unbroken_references(all)) && exceeds_every_reference(j, all, &j->got);
+    *ending = classify_ending(j, sim, &j->got, unbroken_references(all));
+    return ending->kind == WORK_REPEATED;
 }
 
 static enum result_kind compare_with_starts(struct result_judge *j, const struct judged_run *run,
@@ -244,11 +262,14 @@ static enum result_kind compare_with_starts(struct result_judge *j, const struct
         return classify_matched(j, run, verdict);
     if (!run->has_settled)
         return RESULT_NOT_COMPARED;
-    if (is_plainly_wrong(j, all)) {
+    struct classified ending;
+    if (is_plainly_wrong(j, run->sim, all, &ending)) {
         describe_difference(j, unbroken, verdict);
         if (run->lacks_some_starts)
             return RESULT_NOT_COMPARED;
-        return classify_unmatched(j, run, unbroken, verdict);
+        blame(j, &ending, verdict);
+        verdict->wrong_ending = describe_wrong_ending(j, run->sim, unbroken);
+        return classify_unmatched(j, run, unbroken, &ending, verdict);
     }
 
     all = references_of(j, &run->starts, SERIAL_ALL);

@@ -27,23 +27,6 @@
 
 /* --- one place ---------------------------------------------------------------------------------------------------- */
 
-static bool same_value(struct value a, struct value b) { return a.tag == b.tag && a.v == b.v; }
-
-/* Whether only a failure handler writes this value there, such as the status "failed". */
-static bool is_failure_value(const struct subjects *subjects, struct result_place place, struct value value)
-{
-    if (place.kind == PLACE_COUNT) /* it counts the rows that have some value, and that value is its key */
-        value = (struct value){place.key, place.tag};
-    for (uint32_t i = 0; i < subjects->failure_value.n; i++) {
-        const struct result_entry *known = &subjects->failure_value.row[i];
-        const bool same_type = known->value.tag == value.tag || (value_is_word(known->value) && value_is_word(value));
-        const int64_t its_subject = known->place.key; /* in this list, the key is the number of a subject */
-        if (same_type && known->value.v == value.v && its_subject == subject_of_place(subjects, place))
-            return true;
-    }
-    return false;
-}
-
 bool is_accepted_repeat(const struct result_judge *j, const struct result_pair *pair)
 {
     if (!ignores_rule(j, INV_EFFECT_ONCE) || pair->place.kind != PLACE_EFFECT)
@@ -51,29 +34,17 @@ bool is_accepted_repeat(const struct result_judge *j, const struct result_pair *
     return pair->b.v > 0 && pair->a.v > pair->b.v;
 }
 
-/* Whether the place gets this value when all workers finish, in some order. */
-static bool is_finished_work(const struct result_judge *j, struct result_place place, struct value value)
+bool place_is_of_handlers(const struct result_judge *j, struct result_place place)
 {
-    if (same_value(value, result_value(&j->calm, place)))
-        return true;
-    if (same_value(value, result_at_start(j, place)))
-        return false;
-    for (uint32_t i = 0; j->finished != NULL && i < j->finished->n_whole; i++)
-        if (same_value(value, result_value(&j->finished->list.row[i].result, place)))
-            return true;
-    return false;
+    return j->has_handler_data && j->subjects.of_handlers[subject_of_place(&j->subjects, place)];
 }
 
-/* A saved variable may be data, or only a note for the node's own recovery. So a difference in it is no harm. It is an
- * other ending (endings.c), about which the user is asked. */
+/* A saved variable may be data, or only a note for the node's own recovery. What only failure handlers write may be a
+ * refund, or only a log. So a difference in either is no harm. It is an other ending (endings.c). */
 bool values_match(const struct result_judge *j, const struct result_pair *pair)
 {
-    if (!result_pair_differs(pair) || pair->place.kind == PLACE_SAVED || is_accepted_repeat(j, pair))
-        return true;
-    if (!is_failure_value(&j->subjects, pair->place, pair->a))
-        return false;
-    /* Such a value says that the work was not done. That is no harm where the reference has not done it either. */
-    return pair->place.kind == PLACE_COUNT || !is_finished_work(j, pair->place, pair->b);
+    return !result_pair_differs(pair) || pair->place.kind == PLACE_SAVED || is_accepted_repeat(j, pair) ||
+           place_is_of_handlers(j, pair->place);
 }
 
 /* Whether some reference has the value pair.a at this place. */
@@ -109,15 +80,10 @@ static bool is_out_of_range(const struct result_judge *j, struct reference_span 
     return entry->value.v < least || entry->value.v > most;
 }
 
-bool something_happened_too_often(const struct result_judge *j, struct reference_span span)
+bool has_moved_too_far(const struct result_judge *j, struct reference_span span, const struct result_entry *entry)
 {
-    for (uint32_t i = 0; i < j->got.n; i++) {
-        const struct result_entry *entry = &j->got.entry[i];
-        const struct result_pair pair = {.place = entry->place, .a = entry->value};
-        if (is_amount(entry) && !value_is_possible(j, span, pair) && is_out_of_range(j, span, entry))
-            return true;
-    }
-    return false;
+    const struct result_pair pair = {.place = entry->place, .a = entry->value};
+    return is_amount(entry) && !value_is_possible(j, span, pair) && is_out_of_range(j, span, entry);
 }
 
 /* A place that only a server changes counts for all components. */
@@ -142,7 +108,7 @@ static uint32_t count_differences(const struct result_judge *j, const struct res
 bool matches_whole_reference(const struct result_judge *j, const struct result *result, struct reference_span span)
 {
     /* Otherwise values_match() is plain equality, and the hash decides. */
-    const bool unequal_may_match = j->subjects.failure_value.n > 0 || ignores_rule(j, INV_EFFECT_ONCE) ||
+    const bool unequal_may_match = j->has_handler_data || ignores_rule(j, INV_EFFECT_ONCE) ||
                                    j->subjects.keeps_expired != 0 || j->subjects.saved < j->subjects.effects;
     for (uint32_t i = 0; i < span.n; i++) {
         const struct reference *reference = &span.row[i];
@@ -174,8 +140,9 @@ static bool has_open_job(const struct result *result)
     return result->n > 0 && result->entry[result->n - 1].place.kind == PLACE_JOB;
 }
 
-/* The whole reference with the fewest differences from j->got. A tie goes to the run with more starts. */
-const struct result *nearest_reference(const struct result_judge *j, struct reference_span span)
+/* The whole reference with the fewest differences from the result. A tie goes to the run with more starts. */
+const struct result *nearest_reference(const struct result_judge *j, const struct result *result,
+                                       struct reference_span span)
 {
     ASSERT(span.n > 0);
     const struct reference *best = span.row;
@@ -184,7 +151,7 @@ const struct result *nearest_reference(const struct result_judge *j, struct refe
         const struct reference *reference = &span.row[i];
         if (!reference->whole)
             continue;
-        uint32_t distance = count_differences(j, &j->got, &reference->result);
+        uint32_t distance = count_differences(j, result, &reference->result);
         if (has_open_job(&reference->result))
             distance += OPEN_JOB_PENALTY;
         if (distance < least || (distance == least && reference->starts > best->starts)) {
@@ -235,7 +202,7 @@ static const struct result *nearest_with_value(const struct result_judge *j, str
     uint32_t least = NONE32;
     for (uint32_t i = 0; i < span.n; i++) {
         const struct result *reference = &span.row[i].result;
-        if (!span.row[i].whole || !same_value(result_value(reference, pair->place), pair->a))
+        if (!span.row[i].whole || !same_in_results(result_value(reference, pair->place), pair->a))
             continue;
         const uint32_t distance = count_differences(j, &j->got, reference);
         if (distance < least) {
@@ -248,7 +215,7 @@ static const struct result *nearest_with_value(const struct result_judge *j, str
 
 void describe_difference(const struct result_judge *j, struct reference_span span, struct result_verdict *verdict)
 {
-    verdict->nearest = nearest_reference(j, span);
+    verdict->nearest = nearest_reference(j, &j->got, span);
     name_difference(j, span, verdict);
 
     /* A reference that agrees at the named place disagrees at another. Those two values do not go together. */

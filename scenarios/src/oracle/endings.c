@@ -1,8 +1,11 @@
 /* SPDX-License-Identifier: MIT
  *
- * endings.c - collects the *other endings*: results that are no harm, but that only a fault leads to. The user is
+ * endings.c - finds the *other endings*: results that are no harm, but that only a fault leads to. The user is
  * asked about them: "may a run end with ...?" result_part.h defines the words. Begin with
  * is_fault_free_ending(), at the end.
+ *
+ * There are two kinds. A *new ending* matches no reference run (new_endings.c), and only a line that lists it accepts
+ * it. This file finds the other kind.
  *
  * The reference runs of a verdict repeat the restarts of the judged run, and let its failed workers stop between two
  * rounds. That avoids false alarms, but it also accepts whatever those faults do. Example: a worker keeps its next
@@ -22,173 +25,22 @@
  *  2. The events of these references are counted apart. A short search for likely harm would otherwise spend all its
  *     work on them.
  */
-#include <string.h>
-
 #include "scenarios/src/oracle/verdict_part.h"
-
-static void add_ending(struct endings *all, const struct other_ending *ending)
-{
-    for (uint32_t i = 0; i < all->n; i++)
-        if (all->ending[i].hash == ending->hash)
-            return;
-    if (all->n < ENDINGS_MAX)
-        all->ending[all->n++] = *ending;
-    else
-        all->more = true;
-}
-
-void endings_join(struct endings *all, const struct endings *more)
-{
-    all->more |= more->more;
-    all->by_requirement |= more->by_requirement;
-    for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX; i++)
-        add_skipped(all, more->skipped[i], &more->skipped_example);
-    for (uint32_t i = 0; i < more->n; i++)
-        add_ending(all, &more->ending[i]);
-}
 
 const struct endings *result_endings(const struct result_judge *j) { return &j->endings; }
 
-void result_look_for_endings(struct result_judge *j, bool is_wanted)
+void result_look_for_endings(struct result_judge *j, enum endings_wanted wanted)
 {
     if (j != NULL)
-        j->looks_for_endings = is_wanted && j->scope.compares && !ignores_rule(j, INV_RIGHT_RESULT);
-}
-
-/* --- what the answer shows ---------------------------------------------------------------------------------------- */
-
-static bool subject_differs_from_calm(const struct result_judge *j, const struct result *result, uint32_t subject)
-{
-    struct result_pair pair;
-    for (uint32_t i = 0, k = 0; result_next_pair(result, &j->calm, &i, &k, &pair);)
-        if (result_pair_differs(&pair) && subject_of_place(&j->subjects, pair.place) == subject)
-            return true;
-    return false;
-}
-
-static bool is_existence_of_rows(struct result_place place)
-{
-    return place.kind == PLACE_ROW || place.kind == PLACE_ROWS;
-}
-
-/* Whether a place that ends as in the calm run helps to read the ending, as the first of two equal invoice numbers. */
-static bool is_context(const struct result_judge *j, const struct result *result, const struct result_pair *pair,
-                       enum ending_detail detail)
-{
-    if (is_existence_of_rows(pair->place) || pair->a.v == result_at_start(j, pair->place).v)
-        return false;
-    if (detail == SHOW_ALL_CHANGES || pair->place.kind == PLACE_EFFECT)
-        return true;
-    return subject_differs_from_calm(j, result, subject_of_place(&j->subjects, pair->place));
-}
-
-/* Summarises the result by the places that differ from the calm run, and by as much context as fits beside them. The
- * existence of rows is omitted if their values show it. */
-static struct other_ending summarise(const struct result_judge *j, const struct result *result,
-                                     enum ending_detail detail)
-{
-    struct result_pair pair;
-    uint32_t different_values = 0;
-    for (uint32_t i = 0, k = 0; result_next_pair(result, &j->calm, &i, &k, &pair);)
-        if (result_pair_differs(&pair) && !is_existence_of_rows(pair.place))
-            different_values++;
-
-    struct other_ending ending = {.hash = result->hash};
-    uint32_t n_context = 0;
-    for (uint32_t i = 0, k = 0; ending.n < ENDING_PLACES_MAX && result_next_pair(result, &j->calm, &i, &k, &pair);) {
-        if (result_pair_differs(&pair)) {
-            if (is_existence_of_rows(pair.place) && different_values > 0)
-                continue;
-        } else {
-            const bool has_room = different_values + n_context < ENDING_PLACES_MAX;
-            if (!has_room || !is_context(j, result, &pair, detail))
-                continue;
-            n_context++;
-        }
-        ending.entry[ending.n++] = (struct result_entry){pair.place, pair.a};
-    }
-    return ending;
-}
-
-static void note_ending(struct result_judge *j, const struct other_ending *ending)
-{
-    add_ending(&j->endings, ending);
-    if (!j->has_ending)
-        j->ending = *ending;
-    j->has_ending = true;
-}
-
-void note_other_ending(struct result_judge *j, const struct result *result, enum ending_detail detail)
-{
-    const struct other_ending ending = summarise(j, result, detail);
-    note_ending(j, &ending);
-}
-
-/* A result says only whether a job is open, so a job that has run out of attempts looks like one that is done. */
-static void note_dead_jobs(struct result_judge *j, struct sim *sim)
-{
-    const struct subjects *subjects = &j->subjects;
-    const struct model_plan *plan = subjects->p;
-    for (uint16_t job = 0; job < (uint16_t)plan->n_jobs; job++) {
-        const uint32_t queue = subjects->queues + plan->jobs[job].queue;
-        if (subjects->left_out[queue] != LEFT_IN || subjects->traits[queue] & TRAIT_DECIDED)
-            continue;
-        if (j->dead_in_calm[job] || !query_job(sim, job, JOB_DEAD, NONE16))
-            continue;
-        const struct result_place place = {
-            .kind = PLACE_JOB, .index = plan->jobs[job].queue, .tag = TAG_TEXT, .key = plan->jobs[job].name};
-        note_ending(j, &(struct other_ending){.hash = job, .n = 1, .entry = {{place, RESULT_DEAD_JOB}}});
-    }
-}
-
-/* --- an ending for another case ----------------------------------------------------------------------------------- */
-
-/* Each compiled case numbers its names anew. NONE32: `to` lacks this one. */
-static uint32_t translate_name(const struct names *from, const struct names *to, int64_t name)
-{
-    for (uint32_t i = 0; i < to->n; i++)
-        if (strcmp(to->text[i], from->text[name]) == 0)
-            return i;
-    return NONE32;
-}
-
-/* Leaves out the entries with a name that `to` lacks. */
-static struct other_ending translate_ending(const struct names *from, const struct names *to,
-                                            const struct other_ending *ending)
-{
-    struct other_ending translated = {.hash = ending->hash};
-    for (uint32_t i = 0; i < ending->n; i++) {
-        struct result_entry entry = ending->entry[i];
-        bool lacks_name = false;
-        if (entry.place.kind == PLACE_EFFECT) {
-            const uint32_t effect = translate_name(from, to, entry.place.index);
-            entry.place.index = (uint16_t)effect;
-            lacks_name |= effect == NONE32;
-        }
-        if (entry.place.tag == TAG_TEXT) {
-            entry.place.key = translate_name(from, to, entry.place.key);
-            lacks_name |= entry.place.key == NONE32;
-        }
-        if (entry.value.tag == TAG_TEXT) {
-            entry.value.v = translate_name(from, to, entry.value.v);
-            lacks_name |= entry.value.v == NONE32;
-        }
-        if (!lacks_name)
-            translated.entry[translated.n++] = entry;
-    }
-    return translated;
+        j->looks_for_endings = j->scope.compares && !ignores_rule(j, INV_RIGHT_RESULT) ? wanted : NO_ENDINGS;
 }
 
 void result_add_ending(struct result_judge *j, struct sim *sim, const struct names *names, struct endings *all)
 {
-    result_look_for_endings(j, true);
+    result_look_for_endings(j, ALL_ENDINGS);
     (void)result_judge(j, sim, &(struct result_verdict){0});
-    result_look_for_endings(j, false);
-    all->by_requirement |= j->endings.by_requirement;
-    for (uint32_t i = 0; i < j->endings.n; i++) {
-        const struct other_ending ending = translate_ending(j->c->sim.names, names, &j->endings.ending[i]);
-        add_ending(all, &ending);
-    }
+    result_look_for_endings(j, NO_ENDINGS);
+    endings_join_renamed(all, names, &j->endings, j->c->sim.names);
 }
 
 /* --- the second comparison ---------------------------------------------------------------------------------------- */
@@ -261,6 +113,8 @@ static bool matches(struct result_judge *j, const struct comparison *comparison,
     for (uint32_t i = 0, k = 0; result_next_pair(comparison->got, reference, &i, &k, &pair);) {
         if (!result_pair_differs(&pair) || is_accepted_repeat(j, &pair))
             continue;
+        if (j->looks_for_endings == ENDINGS_OF_WORK && place_is_of_handlers(j, pair.place))
+            continue;
         if (!comparison->asks_requirements || !requirement_covers(j, comparison->sim, &pair))
             return false;
     }
@@ -301,18 +155,29 @@ static bool search_fault_free_runs(struct result_judge *j, const struct comparis
     return search_for_match(j, comparison, &with_restarts);
 }
 
+bool result_has_new_value(struct result_judge *j, const struct result *result)
+{
+    struct result_pair pair;
+    for (uint32_t i = 0, k = 0; result_next_pair(result, &j->calm, &i, &k, &pair);)
+        if (result_pair_differs(&pair) && value_is_new(j, pair.place, pair.a))
+            return true;
+    return false;
+}
+
 bool is_fault_free_ending(struct result_judge *j, struct sim *sim, const struct result *result,
                           const struct start_set *judged)
 {
     ASSERT(j->subjects.hidden == 0);
     const uint64_t events_before = j->plain.events;
-    note_dead_jobs(j, sim);
+    note_job_ends(j, sim, result);
     struct comparison comparison = {.sim = sim, .got = result, .starts = judged};
-    bool found = search_fault_free_runs(j, &comparison);
+    bool found = (j->looks_for_endings == NEW_VALUES && !result_has_new_value(j, result)) ||
+                 search_fault_free_runs(j, &comparison);
     if (!found) {
         comparison.asks_requirements = true;
-        found = search_fault_free_runs(j, &comparison);
-        j->endings.by_requirement |= found;
+        found = line_accepts_result(j, sim, result) || search_fault_free_runs(j, &comparison);
+        if (found)
+            note_accepted_result(j, sim, result);
     }
     j->events_for_endings += j->plain.events - events_before;
     j->plain.events = events_before;

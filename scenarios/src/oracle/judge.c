@@ -3,10 +3,10 @@
  * judge.c - builds the test oracle of a case, and answers questions about what it compares. See result_part.h first.
  *
  * prepare() finds the subjects and the workers. It then leaves out, in turn, data that never settles, the data of
- * peers, and what only failure handlers write.
+ * peers, and what only failure handlers write if a requirement judges it.
  *
- * Example: a worker writes a heartbeat every second, adds 10 to a balance, and logs an error `on failure`. Only the
- * balance is compared. So only that write is a change, and a crash after a heartbeat leaves nothing half done.
+ * Example: a worker writes a heartbeat every second, and adds 10 to a balance. Only the balance is compared. So only
+ * that write is a change, and a crash after a heartbeat leaves nothing half done.
  *
  * The *roles* of a step say whether it is a change, and whether one can follow it (model/plan/step_role.h).
  *
@@ -18,8 +18,8 @@
 
 #include "model/program/graph.h"
 #include "model/tables/statement.h"
-#include "scenarios/src/oracle/after_failure_part.h"
 #include "scenarios/src/oracle/roles_part.h"
+#include "scenarios/src/oracle/subjects_part.h"
 #include "scenarios/src/oracle/verdict_part.h"
 #include "scenarios/src/runner/flow.h"
 
@@ -161,7 +161,7 @@ static const struct references *references_of_all_workers(struct result_judge *j
 
 static void drop_cached_references(struct result_judge *j) { j->references = NULL; }
 
-/* Leaves out what only failure handlers write. `on refused: insert ...` is a usual way to write a missing row, so a
+/* Finds what only failure handlers write. `on refused: insert ...` is a usual way to write a missing row, so a
  * handler counts only if no serial order of the workers reaches it without faults. */
 static void find_failure_handlers(struct result_judge *j)
 {
@@ -187,7 +187,8 @@ static void find_failure_handlers(struct result_judge *j)
     subjects->ran = ran;
     if (handler_may_write) {
         drop_cached_references(j);
-        leave_out_after_failure(&j->arena, subjects, ran);
+        find_handler_data(&j->arena, subjects, ran);
+        leave_out_stated_handler_data(j);
     }
 }
 
@@ -275,6 +276,7 @@ static void allocate(struct result_judge *j)
     j->asks_of_step = arena_alloc(arena, (plan->n_code + 1) * sizeof *j->asks_of_step);
     j->step_kind = arena_alloc(arena, plan->n_code + 1);
     j->says_ending = arena_alloc(arena, plan->n_own_lines + 1);
+    j->demands_work = arena_alloc(arena, plan->n_own_lines + 1);
     j->dead_in_calm = arena_alloc(arena, plan->n_jobs + 1);
     if (arena->failed)
         return;
@@ -330,8 +332,6 @@ static void prepare(struct result_judge *j, const struct result_judge *like)
     }
     find_scope(j);
     prepare_excusable_rules(j);
-    if (j->subjects.failure_value.n > 0 && j->scope.compares)
-        j->finished = references_of_all_workers(j);
 }
 
 struct result_judge *result_judge_like(const struct compiled *compiled, const struct result_judge *like)

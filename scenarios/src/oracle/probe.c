@@ -253,8 +253,7 @@ void probe_calm(struct result_judge *j)
     const bool ended_with_error = sim_fail_code(sim) != 0;
     j->scope.settles = has_settled || ended_with_error;
     j->calm = result_kept(&j->arena, result);
-    for (uint16_t job = 0; job < (uint16_t)j->c->model.n_jobs; job++)
-        j->dead_in_calm[job] = query_job(sim, job, JOB_DEAD, NONE16);
+    note_job_ends_in_calm(j, sim);
     j->calm_breaks_line = result_breaks_always_line(j, sim);
 }
 

@@ -67,13 +67,15 @@ bool judge_recovered_ending(struct result_judge *j)
     const struct judged_run copy = describe_run_after_faults(j, j->later.r->sim, ALL_COMPONENTS, 0);
     const bool is_fault_free = is_fault_free_ending(j, copy.sim, &j->recovered, &copy.starts);
     if (!is_fault_free)
-        note_other_ending(j, &j->recovered, SHOW_DIFFERENCES);
+        note_other_ending(j, copy.sim, &j->recovered, SHOW_DIFFERENCES);
     return is_fault_free;
 }
 
-/* Whether j->recovered is right. The `known` references mostly suffice. Else we take those of the copy's own starts. */
-static enum outlook compare_recovered(struct result_judge *j, struct reference_span known)
+/* Whether j->recovered is right. The `known` references mostly suffice. Else we take those of the copy's own starts.
+ * *is_matched is false if it is only a new ending, or one that the file lists. */
+static enum outlook compare_recovered(struct result_judge *j, struct reference_span known, bool *is_matched)
 {
+    *is_matched = true;
     if (j->recovered.hash == j->calm.hash || matches_whole_reference(j, &j->recovered, known))
         return WORK_GETS_DONE;
     const struct judged_run copy = describe_run_after_faults(j, j->later.r->sim, ~j->subjects.hidden, 0);
@@ -89,15 +91,20 @@ static enum outlook compare_recovered(struct result_judge *j, struct reference_s
     }
     if (all->incomplete[SERIAL_ALL] || copy.lacks_some_starts)
         return WORK_UNKNOWN;
-    return WORK_STAYS_MISSING;
+    *is_matched = false;
+    if (all->list.n == 0 || j->c->calls_ending_wrong)
+        return WORK_STAYS_MISSING;
+    const struct classified ending = classify_ending(j, copy.sim, &j->recovered, every_reference(all));
+    return accept_ending(j, copy.sim, &j->recovered, ending) ? WORK_GETS_DONE : WORK_STAYS_MISSING;
 }
 
 enum outlook try_to_finish_work(struct result_judge *j, struct sim *sim, struct reference_span known)
 {
+    bool is_matched = false;
     enum outlook outlook = play_recovery(j, sim);
     if (outlook == WORK_GETS_DONE)
-        outlook = compare_recovered(j, known);
-    if (outlook == WORK_GETS_DONE && j->looks_for_endings && j->subjects.hidden == 0)
+        outlook = compare_recovered(j, known, &is_matched);
+    if (outlook == WORK_GETS_DONE && is_matched && j->looks_for_endings && j->subjects.hidden == 0)
         (void)judge_recovered_ending(j);
     return outlook;
 }

@@ -14,9 +14,7 @@
  */
 #include "scenarios/src/oracle/result_part.h"
 
-/* The budgets of one search, in events. The low one is that of EFFORT_LOW (scenarios/src/runner/result.h). */
-#define FULL_BUDGET 2000000
-#define LOW_BUDGET 1000
+#define LOW_BUDGET 1000 /* in place of FULL_BUDGET, with EFFORT_LOW (scenarios/src/runner/result.h) */
 
 /* Whether the orders are too many even if only one worker has stopped. Samples crash all of them, again and again, and
  * each new set of starts would then use up the whole budget for nothing. */
@@ -125,7 +123,7 @@ bool exceeds_every_reference(const struct result_judge *j, const struct referenc
         int64_t most = 0;
         for (uint64_t left = kinds; left != 0; left &= left - 1)
             most += whole->most.done[lowest_bit(left)];
-        if (kinds != 0 && result_effects(result, effect) > most)
+        if (most > 0 && result_effects(result, effect) > most)
             return true;
     }
     return false;

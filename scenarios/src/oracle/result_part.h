@@ -44,6 +44,8 @@
  *     verdict.c        judges one run; begin with result_judge()
  *     starts.c         lists the starts that the judged run has had
  *     compare.c        decides whether its data is right, half done or wrong
+ *     new_endings.c    tells lost and repeated work from an ending that is merely new
+ *     listed.c         finds the line of the file that accepts such an ending
  *     differences.c    compares a result with a list of reference results
  *     recovery.c       tells work that is only delayed from work that is lost
  *     only_result.c    excuses a broken rule, if every order gives the same result
@@ -54,7 +56,7 @@
  *     subjects.c       numbers the subjects, and finds those that a step writes
  *     taint.c          finds the places that hold times, tokens and generated values
  *     batch_effects.c  compares only the total of a side effect that belongs to no single job
- *     after_failure.c  leaves out what only failure handlers write
+ *     after_failure.c  finds what only failure handlers write
  *     roles.c          finds the changes and the rounds of each program
  *     observe.c        plays the oracle's own runs event by event
  *     play_on.c        continues a run that ended too soon, or during an outage
@@ -64,8 +66,9 @@
  *     lock_work.c      finds the steps that are a lock's work
  *     stale_work.c     finds a worker that does such work without the lock
  *     two_leaders.c    tells a search for split-brain whether two leaders outlast the faults
- *     stated.c         lets the file's requirements judge in place of the comparison
+ *     stated.c         finds what the file's requirements read and bound
  *     endings.c        finds the results that are no harm, but that only a fault leads to
+ *     ending_notes.c   describes such an ending for the answer
  *     peers.c          leaves out nodes that talk to each other, and so cannot run serially
  *     lost_replicas.c  excuses the steps that a lost replica could not take
  *     uncompared.c     lists the writes and side effects that no comparison judges
@@ -131,17 +134,16 @@ struct subjects {
     uint8_t *left_out, *traits; /* by subject: an enum left_out, and bits of enum subject_trait */
     uint8_t *ignored;           /* by subject: `ignore` names it, even if it belongs to a lock or job */
     uint8_t *read_midway;       /* by subject: a requirement other than `at end` reads it */
+    uint8_t *of_handlers;       /* by subject: only failure handlers write it */
     uint8_t *demanded;          /* by subject: it is read by a requirement that needs work to be done */
     uint64_t *component;        /* by subject: the components of its writers, one bit each */
     uint64_t hidden;            /* the components that results leave out, while another is judged alone */
     uint8_t *ignored_row, *ignored_cell;
-    uint16_t *roles;                         /* enum step_role; by instruction, like the next four */
-    const uint8_t *ran;                      /* RAN_ bits of the serial runs; NULL: no step needs them */
-    uint8_t *after_failure;                  /* only a failure leads to the step */
-    uint8_t *compensates;                    /* the step writes, and no run without faults reaches it */
-    uint8_t *of_user;                        /* the user wrote the step, or a queue step that expands to it */
-    uint8_t *reached;                        /* scratch space, by instruction */
-    LIST(struct result_entry) failure_value; /* constants that only failure handlers write; `key` is the subject */
+    uint16_t *roles;        /* enum step_role; by instruction, like the next four */
+    const uint8_t *ran;     /* RAN_ bits of the serial runs; NULL: no step needs them */
+    uint8_t *after_failure; /* only a failure leads to the step */
+    uint8_t *of_user;       /* the user wrote the step, or a queue step that expands to it */
+    uint8_t *reached;       /* scratch space, by instruction */
 };
 
 void subjects_find(struct arena *arena, const struct compiled *c, struct subjects *out);
@@ -171,8 +173,10 @@ bool mark_always_read(struct result_judge *j);
 void find_demanded(struct result_judge *j, struct sim *at_start);
 void find_bounded(struct result_judge *j, struct sim *restarted);
 bool result_breaks_always_line(const struct result_judge *j, struct sim *s); /* s: a reference run that has ended */
-/* Whether the requirements of the file judge j->got in place of the comparison. */
-bool requirements_judge_ending(struct result_judge *j, const struct result *nearest, bool by_handler);
+/* Leaves out what only failure handlers write, if requirements read it, and none of them lists endings. */
+void leave_out_stated_handler_data(struct result_judge *j);
+/* Whether j->got only lacks writes of `nearest`, and one requirement relates them to what was done. */
+bool line_relates_missing_writes(struct result_judge *j, const struct result *nearest);
 /* Whether a requirement decides if the run s may end with pair->a, where a run without faults has pair->b. */
 bool requirement_covers(struct result_judge *j, struct sim *s, const struct result_pair *pair);
 bool effect_has_upper_bound(const struct result_judge *j, name_id effect); /* in a requirement of the file */
@@ -189,7 +193,6 @@ bool step_can_write(const struct model_plan *p, uint32_t pc, uint32_t subject); 
 /* --- uncompared.c, skipped_work.c --- */
 
 uint32_t workers_that_skipped(const struct result_judge *j, struct sim *s, bool job_waits); /* bit i: j->worker[i] */
-void add_skipped(struct endings *all, uint32_t skipped, const struct result_entry *example);
 /* pair.a is the value in a right run, and pair.b what it would be if no worker had skipped anything. */
 void note_skipped_work(struct result_judge *j, struct result_pair pair);
 enum unseen_because why_unseen(const struct result_judge *j, uint32_t subject);
@@ -215,8 +218,11 @@ struct observer;
  * set of compared subjects has changed. */
 uint64_t observed_result_hash(const struct subjects *x, struct observer *o, struct result *scratch);
 struct result result_kept(struct arena *arena, const struct result *r);
-/* By place, then by value. memcmp() would give another order on a big-endian machine. */
-bool entry_is_higher(const struct result_entry *a, const struct result_entry *b);
+/* As a result compares them: a name is the same as its text. */
+static inline bool same_in_results(struct value a, struct value b)
+{
+    return (a.tag == b.tag || (value_is_word(a) && value_is_word(b))) && (a.tag == TAG_NONE || a.v == b.v);
+}
 
 /* --- observe.c --- */
 
@@ -292,6 +298,7 @@ bool worker_claims_jobs(const struct model_plan *p, uint16_t process);
 /* --- references.c, serial.c --- */
 
 #define STARTS_MAX 8
+#define FULL_BUDGET 2000000 /* of one search for references, in events */
 
 /* The starts that a run has had, sorted by worker. It has no padding, so two can be compared by their bytes. */
 struct start_set {
@@ -353,15 +360,41 @@ bool all_references_break_rules(const struct references *all);
 /* Whether r has some side effect more often than SERIAL_WHOLE allows. SERIAL_ALL need not be searched then. */
 bool exceeds_every_reference(const struct result_judge *j, const struct references *whole, const struct result *r);
 
-/* --- endings.c --- */
+/* --- endings.c, ending_notes.c --- */
 
 enum ending_detail { SHOW_DIFFERENCES, SHOW_ALL_CHANGES };
-void note_other_ending(struct result_judge *j, const struct result *r, enum ending_detail detail);
+/* r is the result of the run s. */
+void note_other_ending(struct result_judge *j, struct sim *s, const struct result *r, enum ending_detail detail);
+void note_accepted_result(struct result_judge *j, struct sim *s, const struct result *r); /* a requirement has */
+bool result_has_new_value(struct result_judge *j, const struct result *r);
+void note_job_ends(struct result_judge *j, struct sim *s, const struct result *r);
+bool line_accepts_result(struct result_judge *j, struct sim *s, const struct result *r); /* by listing it */
 /* Whether the user need not be asked about r, the result of the run s, which had the starts `judged`. */
 bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct result *r,
                           const struct start_set *judged);
 /* Whether pair->a only repeats a side effect, and the file allows that (differences.c). */
 bool is_accepted_repeat(const struct result_judge *j, const struct result_pair *pair);
+bool place_is_of_handlers(const struct result_judge *j, struct result_place place); /* only they write it */
+
+/* --- new_endings.c, listed.c --- */
+
+void note_usual_values(struct result_judge *j, struct sim *s); /* s: a serial run whose result has just changed */
+bool value_is_new(struct result_judge *j, struct result_place place, struct value value);
+void note_job_ends_in_calm(struct result_judge *j, struct sim *s);
+/* Iterates over the jobs that have ended as none does in the calm run, such as "dead". Set *cursor to 0 first. */
+bool next_new_job_end(const struct result_judge *j, struct sim *s, uint32_t *cursor, struct result_entry *out);
+
+/* Whether the cell is this place. For a PLACE_ROW: whether it is in that row, which may be missing. */
+bool cell_is_at(const struct model_plan *p, struct sim *s, uint16_t cell, struct result_place place);
+/* Fills j->true_parts. It stays empty unless this is an `at end` line that is true in s. */
+void find_true_parts(struct result_judge *j, struct sim *s, const struct own_line *line);
+/* Fills j->to_list for these components of r, which is the result of s. The new ends of jobs come first. */
+void find_places_to_list(struct result_judge *j, struct sim *s, const struct result *r, uint64_t components);
+bool listing_has_change(const struct result_judge *j);          /* among j->to_list */
+bool one_line_lists_all(struct result_judge *j, struct sim *s); /* of j->to_list */
+/* The same for a line about the file's own run. Such a line may describe harm, so it only answers a question. */
+bool expectation_lists_all(struct result_judge *j, struct sim *s);
+bool some_line_lists(struct result_judge *j, struct sim *s, const struct result *r, struct result_place place);
 
 /* --- lost_replicas.c --- */
 
@@ -433,14 +466,23 @@ struct result_judge {
     struct excused *excused;        /* where the judged run notes its excuses */
     bool has_unknown_line;          /* a trial for a false `at end` line met a limit, since the last verdict */
     struct result got, recovered, scratch[2], calm, at_start;
-    struct endings endings;     /* of all verdicts so far */
-    struct other_ending ending; /* the first that the latest verdict has noted, if it `has_ending` */
+    struct endings endings;           /* of all verdicts so far */
+    struct other_ending ending;       /* the first that the latest verdict has noted, if it `has_ending` */
+    struct other_ending wrong_ending; /* of the latest verdict, if that is RESULT_WRONG */
     bool has_ending;
     uint64_t events_for_endings;
-    bool looks_for_endings, has_tried_restarts;
-    uint8_t *says_ending;              /* by line of the file's rules: see says_how_a_run_ends() */
-    uint8_t *dead_in_calm;             /* by job: it runs out of attempts even without faults */
-    const struct references *finished; /* of all workers, each with one start. NULL: there is no failure_value */
+    enum endings_wanted looks_for_endings;
+    bool has_tried_restarts;
+    bool has_handler_data;                   /* some subject that only failure handlers write is part of results */
+    uint8_t *says_ending;                    /* by line of the file's rules: see says_how_a_run_ends() */
+    uint8_t *dead_in_calm;                   /* by job: it runs out of attempts even without faults */
+    uint8_t *demands_work;                   /* likewise: it does not hold just because nobody does anything */
+    uint64_t tables_with_ends;               /* the queues whose jobs can end in several states */
+    LIST(struct result_entry) calm_job_ends; /* the states in which the jobs of each table end in the calm run */
+    LIST(struct result_entry) usual;         /* the values that the serial runs give to each place, at any time */
+    enum { VALUES_UNKNOWN, VALUES_WANTED, VALUES_KNOWN } usual_values; /* the second: serial.c is noting them */
+    LIST(struct result_entry) to_list;
+    LIST(struct ids) true_parts; /* each is a range of the plan's `exprs` */
     /* The calm run breaks an `always` line when played past `until`, so such lines cannot reject a reference run. */
     bool calm_breaks_line;
     bool keeps_all_references; /* keep even runs that break a rule: work.c asks only what gets done */

@@ -40,7 +40,8 @@ static bool makes_change(const struct subjects *subjects, uint32_t pc)
         if (!subjects->of_user[part] || code[part].op == OP_SAVE) /* see values_match() */
             continue;
         for (struct written written = {0}; next_written(subjects, &code[part], &written);)
-            if (write_counts_as_change((enum left_out)subjects->left_out[written.subject]))
+            if (write_counts_as_change((enum left_out)subjects->left_out[written.subject]) &&
+                !subjects->of_handlers[written.subject])
                 return true;
     }
     return false;
@@ -163,8 +164,8 @@ static bool is_judged_keyless_effect(const struct subjects *subjects, const stru
 {
     if (!step_is(step, HAS_SIDE_EFFECT) || step->expr != NONE32)
         return false;
-    const uint8_t left_out = subjects->left_out[subject_of_effect(subjects, step->text)];
-    return left_out != LEFT_IGNORED && left_out != LEFT_AFTER_FAILURE;
+    const uint32_t subject = subject_of_effect(subjects, step->text);
+    return subjects->left_out[subject] != LEFT_IGNORED && !subjects->of_handlers[subject];
 }
 
 /* The roles that do not depend on the steps before or after this one. */
@@ -179,8 +180,6 @@ static uint16_t local_roles(const struct subjects *subjects, uint32_t pc)
         roles |= STEP_ENDS_ROUND;
     if (is_judged_keyless_effect(subjects, step))
         roles |= STEP_KEYLESS_EFFECT;
-    if (subjects->compensates[pc])
-        roles |= STEP_COMPENSATES;
     if (last_write_wins(subjects, is_insert_of_upsert ? step - 1 : step) || deletes_if_there(plan, step))
         roles |= STEP_LAST_WRITE_WINS;
     if (step_awaits_round(step) || sleeps_in_loop)

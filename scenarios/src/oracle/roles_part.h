@@ -14,7 +14,6 @@
  *     STEP_LAST_WRITE_WINS   a refusal of this write is no failure
  *     STEP_KEYLESS_EFFECT    a judged side effect without a key, so that its receiver cannot recognise a repeat
  *     STEP_POLLS             a wait inside a loop, during which a serial run may let another worker go on
- *     STEP_COMPENSATES       only a failure leads to this write or side effect
  *     STEP_GIVES_UP_IF_...   this branch of an `if` skips the rest of the round's work, and no serial run takes it
  *
  * Both errors can hide harm, so a step should be a change exactly if it can write. With a change too many, a worker

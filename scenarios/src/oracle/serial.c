@@ -693,6 +693,8 @@ static bool update_result(struct search *search, struct branch *branch)
     const uint64_t hash = observed_result_hash(&search->j->subjects, search->run, &search->j->scratch[0]);
     if (hash == branch->result_hash)
         return false;
+    if (search->j->usual_values == VALUES_WANTED)
+        note_usual_values(search->j, sim_in(search));
     branch->result_hash = hash;
     branch->quiet_since = sim_now(sim_in(search));
     branch->quiet_events = 0;

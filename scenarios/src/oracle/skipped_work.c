@@ -38,25 +38,6 @@ uint32_t workers_that_skipped(const struct result_judge *j, struct sim *sim, boo
 
 bool each_start_is_a_request(const struct compiled *c) { return c->confirmed >> DOUBT_REPEATS & 1; }
 
-/* Inserts `skipped` (1 + a subject) into a descending list. The highest subjects and the highest example are kept, so
- * that the order of the runs does not matter. */
-void add_skipped(struct endings *all, uint32_t skipped, const struct result_entry *example)
-{
-    const bool is_higher_example = entry_is_higher(example, &all->skipped_example);
-    if (skipped > all->skipped[0] || (skipped == all->skipped[0] && is_higher_example))
-        all->skipped_example = *example;
-    uint32_t to_insert = skipped;
-    for (uint32_t i = 0; i < SKIPPED_SUBJECTS_MAX; i++) {
-        const uint32_t listed = all->skipped[i];
-        if (to_insert == listed)
-            return;
-        if (to_insert > listed) {
-            all->skipped[i] = to_insert;
-            to_insert = listed;
-        }
-    }
-}
-
 /* Two workers of one cron job turn each other away on purpose. So work counts as missing only if the calm run does it,
  * or if the file says that each start is a request of its own. If a requirement demands the work, it reports the
  * loss itself. */
@@ -78,7 +59,7 @@ void note_skipped_work(struct result_judge *j, struct result_pair pair)
 {
     const uint32_t subject = subject_of_place(&j->subjects, pair.place);
     if (is_missing_work(j, pair, subject))
-        add_skipped(&j->endings, 1 + subject, &(struct result_entry){pair.place, pair.a});
+        endings_add_skipped(&j->endings, 1 + subject, &(struct result_entry){pair.place, pair.a});
 }
 
 /* --- late side effects --------------------------------------------------------------------------------------- */
@@ -111,7 +92,7 @@ uint32_t result_late_subject(const struct result_judge *j, uint32_t pc)
     const name_id effect = plan->code[pc].text;
     const uint32_t subject = subject_of_effect(subjects, effect);
     const bool is_compared = subject != subjects->n && subjects->left_out[subject] == LEFT_IN;
-    if (!is_compared || subjects->read_midway[subject])
+    if (!is_compared || subjects->read_midway[subject] || subjects->of_handlers[subject])
         return NONE32;
     uint64_t locks = 0;
     for (uint32_t client = 0; client < plan->n_clients; client++)

@@ -384,6 +384,6 @@ void check_work_of_locks(struct result_judge *j, struct sim *sim, struct result_
     }
     if (is_unknown) {
         verdict->kind = unknown_future(j, verdict);
-        verdict->may_be_wrong = true;
+        verdict->may_be_wrong = verdict->probe_is_open = true;
     }
 }

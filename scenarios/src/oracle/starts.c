@@ -37,8 +37,6 @@ static void note_start_flags(struct judged_run *run, uint16_t process, uint8_t f
 {
     if (flags & START_LATE_EFFECT) /* a side effect with neither key nor job, under a lock that had gone to another */
         run->late_effect |= component_of(sim_model_plan(run->sim), process);
-    if (flags & START_COMPENSATED)
-        run->handler_wrote = true;
 }
 
 /* Adds the worker's last start, and at most most_earlier of those before it. An obliged worker does not count as failed

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: MIT
  *
- * stated.c - finds out which data the file's requirements read, and whether they judge an ending in place of the
- * comparison of results. result_part.h defines the words.
+ * stated.c - finds out which data the file's requirements read, and what they say about it. result_part.h defines the
+ * words.
  *
- * Example: a saga that cancels its order ends as no run without faults does. If the file states what must be true of
- * the order, that requirement judges the run. Such a result is an *other ending* (endings.c).
+ * Example: `at end: expect db/n >= 10` reads db/n, and asks for work. So the user is not asked whether a worker may
+ * skip its deposit: that line decides.
  *
  * The dangerous error is to say that a requirement judges what it does not check: a wrong result is then accepted.
  *
@@ -97,12 +97,20 @@ static void mark_cell(struct subjects *subjects, uint16_t cell, uint8_t trait)
     mark_column(subjects, index, (uint32_t)(cell - table->first_cell) % table->columns, trait);
 }
 
-/* Gives the trait to each subject that a condition reads. */
-static void mark_read(struct subjects *subjects, uint32_t expr, uint8_t trait)
+static struct ids ops_of(const struct model_plan *plan, uint32_t expr)
+{
+    struct ids ops = {expr, 0};
+    while (plan->exprs[expr + ops.n].code != EX_END)
+        ops.n++;
+    return ops;
+}
+
+/* Gives the trait to each subject that a condition, or a part of one, reads. */
+static void mark_ops(struct subjects *subjects, struct ids ops, uint8_t trait)
 {
     const struct model_plan *plan = subjects->p;
     uint16_t scanned_table[SCANS_MAX] = {0}, depth = 0;
-    for (const struct expr_op *op = &plan->exprs[expr]; op->code != EX_END; op++) {
+    for (const struct expr_op *op = &plan->exprs[ops.first]; op < &plan->exprs[ops.first + ops.n]; op++) {
         switch (op->code) {
         case EX_REGISTER: subjects->traits[op->arg] |= trait; break;
         case EX_CELL: mark_cell(subjects, op->arg, trait); break;
@@ -128,6 +136,11 @@ static void mark_read(struct subjects *subjects, uint32_t expr, uint8_t trait)
         default: break;
         }
     }
+}
+
+static void mark_read(struct subjects *subjects, uint32_t expr, uint8_t trait)
+{
+    mark_ops(subjects, ops_of(subjects->p, expr), trait);
 }
 
 static void mark_line(struct subjects *subjects, const struct own_line *line, uint8_t trait)
@@ -188,6 +201,29 @@ void find_stated(struct result_judge *j)
     move_marks_to(subjects, subjects->read_midway);
 }
 
+/* An `at end` line that ends in an `or` allows several endings. What one branch reads is not judged in another. */
+static bool has_alternatives(const struct model_plan *plan, const struct own_line *line)
+{
+    return line->when == OWN_END && plan->exprs[line->expr + ops_of(plan, line->expr).n - 1].code == EX_OR;
+}
+
+void leave_out_stated_handler_data(struct result_judge *j)
+{
+    struct subjects *subjects = &j->subjects;
+    const struct model_plan *plan = subjects->p;
+    for (const struct own_line *line = plan->own_lines; line < plan->own_lines + plan->n_own_lines; line++)
+        if (has_alternatives(plan, line))
+            mark_line(subjects, line, TRAIT_MARKED);
+    for (uint32_t subject = 0; subject < subjects->n; subject++) {
+        const bool is_judged = (subjects->traits[subject] & (TRAIT_STATED | TRAIT_MARKED)) == TRAIT_STATED;
+        if (subjects->of_handlers[subject] && is_judged)
+            subjects->left_out[subject] = LEFT_AFTER_FAILURE;
+        else
+            j->has_handler_data |= subjects->of_handlers[subject];
+    }
+    clear_marks(subjects);
+}
+
 /* A line that is true from the start, such as `balance >= 0`, also holds if nobody does anything. So does an `after`
  * line whose event never comes. Only with a deadline is it meant to ask for work. */
 static bool asks_for_work(const struct own_line *line, struct sim *at_start)
@@ -219,7 +255,8 @@ void find_demanded(struct result_judge *j, struct sim *at_start)
     struct subjects *subjects = &j->subjects;
     for (uint32_t i = 0; i < subjects->p->n_own_lines; i++) {
         const struct own_line *line = &subjects->p->own_lines[i];
-        if (asks_for_work(line, at_start))
+        j->demands_work[i] = asks_for_work(line, at_start);
+        if (j->demands_work[i])
             mark_read(subjects, line->expr, TRAIT_MARKED);
         j->says_ending[i] = says_how_a_run_ends(subjects->p, line, at_start);
         if (j->says_ending[i])
@@ -345,6 +382,8 @@ static uint8_t polarity_in_fact(const struct fact *fact, name_id effect)
 {
     if (fact->kind == FACT_NO_LEADER || fact->pattern.verb != V_EFFECTS)
         return 0;
+    if (fact->kind == FACT_EFFECTS && fact_key(fact).tag != TAG_NONE) /* it says nothing about the other keys */
+        return 0;
     const bool is_other_effect = fact->pattern.n_fields > 0 && fact->pattern.value[0] != effect;
     if (is_other_effect)
         return 0;
@@ -355,11 +394,11 @@ static uint8_t polarity_in_fact(const struct fact *fact, name_id effect)
 
 /* Evaluates the postfix code over polarities. `not` swaps the two, `and` and `or` unite the sets, and any other binary
  * operator may work in both directions. */
-static uint8_t polarity_in(const struct model_plan *plan, uint32_t expr, name_id effect)
+static uint8_t polarity_in(const struct model_plan *plan, struct ids ops, name_id effect)
 {
     uint8_t stack[EXPR_STACK + 1] = {0};
     uint32_t height = 0;
-    for (const struct expr_op *op = &plan->exprs[expr]; op->code != EX_END; op++) {
+    for (const struct expr_op *op = &plan->exprs[ops.first]; op < &plan->exprs[ops.first + ops.n]; op++) {
         if (op->code == EX_SCAN) /* a scan has no facts, so we jump to its end */
             op += op->imm;
         if (is_operand(op) || op->code == EX_SCAN_END) {
@@ -379,27 +418,40 @@ static uint8_t polarity_in(const struct model_plan *plan, uint32_t expr, name_id
     return stack[0];
 }
 
-static uint8_t polarity_in_rules(const struct model_plan *plan, name_id effect)
+/* A line that allows several endings, among them that nothing happens, bounds only some of the runs. */
+static bool speaks_by_branch(const struct result_judge *j, uint32_t line)
 {
+    return !j->demands_work[line] && has_alternatives(j->subjects.p, &j->subjects.p->own_lines[line]);
+}
+
+static uint8_t polarity_in_rules(const struct result_judge *j, name_id effect, bool with_branches)
+{
+    const struct model_plan *plan = j->subjects.p;
     uint8_t polarity = 0;
     for (uint32_t i = 0; i < plan->n_own_lines; i++)
-        polarity |= polarity_in(plan, plan->own_lines[i].expr, effect);
+        if (with_branches || !speaks_by_branch(j, i))
+            polarity |= polarity_in(plan, ops_of(plan, plan->own_lines[i].expr), effect);
     return polarity;
 }
 
-bool effect_has_upper_bound(const struct result_judge *j, name_id effect)
+static bool always_line_bounds(const struct result_judge *j, name_id effect)
 {
     for (uint32_t i = 0; i < j->c->n_expectations; i++) {
         const struct expectation *expectation = &j->c->expectations[i];
         if (is_always_effect(expectation) && expectation->text == effect && expectation->times.most != NONE32)
             return true;
     }
-    return polarity_in_rules(&j->c->model, effect) & MAKES_FALSE;
+    return false;
+}
+
+bool effect_has_upper_bound(const struct result_judge *j, name_id effect)
+{
+    return always_line_bounds(j, effect) || polarity_in_rules(j, effect, true) & MAKES_FALSE;
 }
 
 bool effect_has_lower_bound(const struct result_judge *j, name_id effect)
 {
-    return polarity_in_rules(&j->c->model, effect) & MAKES_TRUE;
+    return polarity_in_rules(j, effect, false) & MAKES_TRUE;
 }
 
 /* --- an ending that no reference has ------------------------------------------------------------------------------ */
@@ -413,23 +465,6 @@ static bool place_has_trait(const struct result_judge *j, struct result_place pl
 static bool was_changed(const struct result_judge *j, const struct result_pair *pair)
 {
     return result_pair_differs(&(struct result_pair){.a = pair->a, .b = result_at_start(j, pair->place)});
-}
-
-/* Whether requirements read the places that differ from `nearest`, and at least one of them. A place that still has its
- * initial value needs no requirement: a cancelled order is never shipped. */
-static bool all_changes_are_stated(const struct result_judge *j, const struct result *nearest)
-{
-    struct result_pair pair;
-    bool any_stated = false;
-    for (uint32_t i = 0, k = 0; result_next_pair(&j->got, nearest, &i, &k, &pair);) {
-        if (!result_pair_differs(&pair))
-            continue;
-        if (place_has_trait(j, pair.place, TRAIT_STATED))
-            any_stated = true;
-        else if (was_changed(j, &pair))
-            return false;
-    }
-    return any_stated;
 }
 
 /* A subject that no node writes counts for all components. */
@@ -467,13 +502,15 @@ static bool marks_cover_ending(const struct result_judge *j, const struct result
     return covers_a_change;
 }
 
-/* Without a failure handler, only writes may be missing, and one line must relate them to what was done. The line
- * `balance >= 0` does not allow a receipt for a deposit that was never made. */
-static bool one_line_covers_ending(struct result_judge *j, const struct result *nearest)
+/* The line `balance >= 0` does not allow a receipt for a deposit that was never made. Nor does a line that only lists
+ * other endings. */
+bool line_relates_missing_writes(struct result_judge *j, const struct result *nearest)
 {
     struct subjects *subjects = &j->subjects;
     bool covers = false;
     for (uint32_t i = 0; i < subjects->p->n_own_lines && !covers; i++) {
+        if (speaks_by_branch(j, i))
+            continue;
         mark_line(subjects, &subjects->p->own_lines[i], TRAIT_MARKED);
         covers = marks_cover_ending(j, nearest);
         clear_marks(subjects);
@@ -488,67 +525,58 @@ static bool one_line_covers_ending(struct result_judge *j, const struct result *
     return covers;
 }
 
-/* j->got matches no reference, and `nearest` is the most similar one. `by_handler`: a failure handler has led to it. */
-bool requirements_judge_ending(struct result_judge *j, const struct result *nearest, bool by_handler)
-{
-    if (by_handler)
-        return all_changes_are_stated(j, nearest);
-    return one_line_covers_ending(j, nearest);
-}
-
 /* --- a right ending that only a fault leads to -------------------------------------------------------------------- */
 
-/* Whether the cell is in the row of this place. A row that is not there has no key, and stands for any missing one. */
-static bool cell_is_in_row(const struct model_plan *plan, struct sim *sim, uint16_t cell,
-                           const struct result_pair *pair)
+/* Whether these ops read the row of this place, by its name or in a scan. */
+static bool reads_row(const struct model_plan *plan, struct sim *sim, struct ids ops, struct result_place place)
 {
-    if (table_of_cell(plan, cell) != pair->place.index)
-        return false;
-    const struct table_plan *table = &plan->tables[pair->place.index];
-    const uint32_t row = table->first_row + (uint32_t)(cell - table->first_cell) / table->columns;
-    const struct value key = query_row_key(sim, row), wanted = {pair->place.key, pair->place.tag};
-    if (key.tag != TAG_NONE)
-        return key.v == wanted.v && value_is_word(key) == value_is_word(wanted);
-    return pair->place.kind == PLACE_ROW ? pair->a.v == 0 : pair->a.tag == TAG_NONE;
-}
-
-/* Whether the condition reads the row of this place, by its name or in a scan. pair->a is the place's value in sim. */
-static bool reads_row(const struct model_plan *plan, struct sim *sim, uint32_t expr, const struct result_pair *pair)
-{
-    for (const struct expr_op *op = &plan->exprs[expr]; op->code != EX_END; op++) {
+    const struct result_place row = {PLACE_ROW, place.index, 0, place.tag, place.key};
+    for (const struct expr_op *op = &plan->exprs[ops.first]; op < &plan->exprs[ops.first + ops.n]; op++) {
         const bool may_read_any_row = op->code == EX_SCAN || op->code == EX_CELL_AT;
-        if (may_read_any_row && op->arg == pair->place.index)
+        if (may_read_any_row && op->arg == place.index)
             return true;
-        if (op->code == EX_CELL && cell_is_in_row(plan, sim, op->arg, pair))
+        if (op->code == EX_CELL && cell_is_at(plan, sim, op->arg, row))
             return true;
     }
     return false;
 }
 
-static bool line_reads_place(struct result_judge *j, struct sim *sim, const struct own_line *line,
-                             const struct result_pair *pair)
+static bool ops_decide(struct result_judge *j, struct sim *sim, struct ids ops, const struct result_pair *pair)
 {
     const struct model_plan *plan = j->subjects.p;
     if (pair->place.kind == PLACE_EFFECT)
-        return polarity_in(plan, line->expr, pair->place.index) & MAKES_TRUE;
-    mark_read(&j->subjects, line->expr, TRAIT_MARKED);
+        return polarity_in(plan, ops, pair->place.index) & (pair->a.v > pair->b.v ? MAKES_FALSE : MAKES_TRUE);
+    mark_ops(&j->subjects, ops, TRAIT_MARKED);
     const bool reads_subject = place_has_trait(j, pair->place, TRAIT_MARKED);
     clear_marks(&j->subjects);
     const bool is_in_a_row = pair->place.kind == PLACE_CELL || pair->place.kind == PLACE_ROW;
-    return reads_subject && (!is_in_a_row || reads_row(plan, sim, line->expr, pair));
+    return reads_subject && (!is_in_a_row || reads_row(plan, sim, ops, pair->place));
+}
+
+/* A run may pass with a false line that is excused, but such a line has decided nothing. */
+static bool line_decides(struct result_judge *j, struct sim *sim, uint32_t i, const struct result_pair *pair)
+{
+    const struct model_plan *plan = j->subjects.p;
+    const struct own_line *line = &plan->own_lines[i];
+    if (!speaks_by_branch(j, i))
+        return ops_decide(j, sim, ops_of(plan, line->expr), pair) && own_end_line_holds(sim, line);
+    find_true_parts(j, sim, line);
+    for (uint32_t part = 0; part < j->true_parts.n; part++)
+        if (ops_decide(j, sim, j->true_parts.row[part], pair))
+            return true;
+    return false;
 }
 
 /* One more side effect needs an upper bound. Any other difference needs an `at end` line that says what is right, reads
- * the place, and is true. A run may pass with a false line that is excused, but such a line has decided nothing. */
+ * the place, and is true. */
 bool requirement_covers(struct result_judge *j, struct sim *sim, const struct result_pair *pair)
 {
-    const struct model_plan *plan = j->subjects.p;
-    if (pair->place.kind == PLACE_EFFECT && pair->a.v > pair->b.v)
-        return effect_has_upper_bound(j, pair->place.index);
-    for (uint32_t i = 0; i < plan->n_own_lines; i++) {
-        const struct own_line *line = &plan->own_lines[i];
-        if (j->says_ending[i] && line_reads_place(j, sim, line, pair) && own_end_line_holds(sim, line))
+    const name_id effect = pair->place.index;
+    const bool is_repeat = pair->place.kind == PLACE_EFFECT && pair->a.v > pair->b.v;
+    if (is_repeat && (always_line_bounds(j, effect) || polarity_in_rules(j, effect, false) & MAKES_FALSE))
+        return true;
+    for (uint32_t i = 0; i < j->subjects.p->n_own_lines; i++)
+        if ((is_repeat ? speaks_by_branch(j, i) : j->says_ending[i]) && line_decides(j, sim, i, pair))
             return true;
-    }
     return false;
 }

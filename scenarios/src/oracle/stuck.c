@@ -215,6 +215,33 @@ static bool is_past_claim(const struct result_judge *j, uint16_t client, uint32_
     return false;
 }
 
+/* Whether some thread asks for the lock, and also has work of its own. */
+static bool an_asker_has_work(const struct result_judge *j, uint16_t lock)
+{
+    const struct model_plan *plan = &j->c->model;
+    for (uint32_t client = 0; client < plan->n_clients; client++) {
+        bool asks = false, works = false;
+        for (uint32_t pc = plan->clients[client].code; pc < program_end(plan, client); pc++) {
+            asks |= j->asks_of_step[pc] >> lock & 1;
+            works |= j->as_work[pc].kinds & (WORK_CHANGE | WORK_AS_HOLDER);
+        }
+        if (asks && works)
+            return true;
+    }
+    return false;
+}
+
+/* One thread may only claim and renew rows, while another reads which rows its node has, and works on those. Then it
+ * does not matter whether the first has heard of its grant. */
+static bool learns_grant_from_row(const struct result_judge *j, uint32_t pc, uint16_t lock)
+{
+    const struct model_plan *plan = &j->c->model;
+    const struct instr *step = &plan->code[pc];
+    const bool reads_row = step_is_all(step, ON_ROW | READS_DATA) && !step_is(step, CHANGES_DATA) &&
+                           statement_rows(plan, step) >> lock & 1;
+    return reads_row && j->subjects.roles[pc] & STEP_CHANGE_AHEAD && !an_asker_has_work(j, lock);
+}
+
 /* Whether the client, which is at pc, works while the service counts it as the holder. A leader whose claim got no
  * answer does not know of its grant, but still renews the row that has its name, and works. */
 static bool works_as_holder(const struct result_judge *j, struct sim *sim, uint16_t client, uint32_t pc, uint16_t lock)
@@ -223,7 +250,8 @@ static bool works_as_holder(const struct result_judge *j, struct sim *sim, uint1
     const struct instr *step = &plan->code[pc];
     const bool works = step_is(step, ACTS_AS_HOLDER) || j->subjects.roles[pc] & STEP_CHANGES;
     const bool renews = !works && step_writes_rows(step) && is_past_claim(j, client, pc, lock);
-    return (works || renews) && query_holds(sim, lock, process_of_client(plan, client));
+    return (works || renews || learns_grant_from_row(j, pc, lock)) &&
+           query_holds(sim, lock, process_of_client(plan, client));
 }
 
 /* Returns those locks of `among` that a running program holds. */

@@ -23,7 +23,6 @@
 #include "model/program/graph.h"
 #include "model/tables/row_data.h"
 #include "model/tables/statement.h"
-#include "scenarios/src/oracle/after_failure_part.h"
 #include "scenarios/src/oracle/roles_part.h"
 #include "scenarios/src/oracle/subjects_part.h"
 
@@ -301,13 +300,13 @@ void subjects_find(struct arena *arena, const struct compiled *c, struct subject
     subjects->ignored = arena_alloc(arena, subjects->n + 1);
     subjects->read_midway = arena_alloc(arena, subjects->n + 1);
     subjects->demanded = arena_alloc(arena, subjects->n + 1);
+    subjects->of_handlers = arena_alloc(arena, subjects->n + 1);
     subjects->component = arena_alloc(arena, (subjects->n + 1) * sizeof *subjects->component);
     subjects->ignored_row = arena_alloc(arena, plan->n_rows + 1);
     subjects->ignored_cell = arena_alloc(arena, plan->n_cells + 1);
     subjects->roles = arena_alloc(arena, (plan->n_code + 1) * sizeof *subjects->roles);
     subjects->reached = arena_alloc(arena, plan->n_code + 1);
     subjects->after_failure = arena_alloc(arena, plan->n_code + 1);
-    subjects->compensates = arena_alloc(arena, plan->n_code + 1);
     subjects->of_user = arena_alloc(arena, plan->n_code + 1);
     subjects->source = arena_alloc(arena, (subjects->n + 1) * sizeof *subjects->source);
     subjects->entries = arena_alloc(arena, plan->n_shared + 1);

@@ -78,4 +78,14 @@ static inline uint32_t captured_expr(const struct model_plan *plan, const struct
     return plan->captures[plan->statements[step->statement].captures.first + op->arg];
 }
 
+/* --- after_failure.c --- */
+
+void find_after_failure(struct arena *arena, struct subjects *subjects); /* fills subjects->after_failure */
+/* Fills subjects->of_handlers. ran[pc] says whether some run without faults reaches that step. */
+void find_handler_data(struct arena *arena, struct subjects *subjects, const uint8_t *ran);
+/* Returns a flag for each instruction: it is a side effect behind a lease check, in a branch that no run without faults
+ * takes. A lease check is an `if` on a clock, below a step that gets a lock or job. `ran` is as above; if it is NULL,
+ * every branch counts. */
+const uint8_t *find_late_effects(struct arena *arena, const struct subjects *subjects, const uint8_t *ran);
+
 #endif

@@ -299,7 +299,7 @@ bool result_step_writes(const struct result_judge *j, uint32_t pc, uint32_t subj
     const struct subjects *subjects = &j->subjects;
     if (!subjects->of_user[pc] || subjects->ignored[subject])
         return false;
-    if (subjects->left_out[subject] == LEFT_AFTER_FAILURE || belongs_to_grant(subjects, subject))
+    if (subjects->of_handlers[subject] || belongs_to_grant(subjects, subject))
         return false;
     for (struct written written = {0}; next_written(subjects, &subjects->p->code[pc], &written);)
         if (written.subject == subject)

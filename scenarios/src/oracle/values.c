@@ -344,8 +344,7 @@ static void read_entries(const struct subjects *subjects, struct sim *sim, struc
         drop_hidden_components(subjects, result);
 }
 
-/* The hash of a result is the sum of these, so that one entry can change without a look at the others. */
-static uint64_t entry_hash(const struct result_entry *entry)
+uint64_t result_entry_hash(const struct result_entry *entry)
 {
     const struct result_place *place = &entry->place;
     const uint64_t small_fields = (uint64_t)place->kind << 56 | entry->value.tag << 48 | (uint64_t)place->index << 32 |
@@ -363,7 +362,7 @@ void result_read(const struct subjects *subjects, struct sim *sim, struct result
     read_entries(subjects, sim, (struct ids){0, subjects->p->n_registers}, out);
     out->hash = hash_of_forgotten(out);
     for (uint32_t i = 0; i < out->n; i++)
-        out->hash += entry_hash(&out->entry[i]);
+        out->hash += result_entry_hash(&out->entry[i]);
 }
 
 uint64_t observed_result_hash(const struct subjects *subjects, struct observer *observer, struct result *scratch)
@@ -377,7 +376,7 @@ uint64_t observed_result_hash(const struct subjects *subjects, struct observer *
     uint64_t of_other_places = hash_of_forgotten(scratch);
     for (uint32_t i = 0; i < scratch->n; i++) {
         const struct result_entry *entry = &scratch->entry[i];
-        const uint64_t hash = entry_hash(entry);
+        const uint64_t hash = result_entry_hash(entry);
         if (entry->place.kind == PLACE_KEY) {
             observer->key_hash[entry->place.index] = hash;
             observer->keys_hash += hash;

@@ -24,6 +24,13 @@
 
 static bool is_worse_than_half_done(enum result_kind kind) { return kind > RESULT_HALF_DONE; }
 
+/* Wrong data that the file ignores must not hide other harm. */
+static bool is_harm(const struct result_judge *j, enum result_kind kind)
+{
+    const uint32_t rule = result_rule(kind);
+    return rule != NONE32 && rule != INV_WHOLE_WORK && !ignores_rule(j, (enum invariant)rule);
+}
+
 static struct excused *excuses_of_run(struct sim *sim)
 {
     const struct model_plan *plan = sim_model_plan(sim);
@@ -54,7 +61,8 @@ static void check_progress(struct result_judge *j, struct sim *sim, struct resul
         return;
     const struct future future = probe_future(j, &j->later, false);
     if (future.is_unknown) {
-        if (!is_worse_than_half_done(verdict->kind))
+        verdict->probe_is_open = true;
+        if (!is_harm(j, verdict->kind))
             verdict->kind = unknown_future(j, verdict);
     } else if (future.what != NONE16) {
         *verdict = (struct result_verdict){
@@ -67,7 +75,7 @@ static bool is_judged_effect(const struct subjects *subjects, name_id effect, ui
     const uint32_t subject = subject_of_effect(subjects, effect);
     if (subject == subjects->n || !(subjects->component[subject] & components))
         return false;
-    return subjects->left_out[subject] != LEFT_IGNORED && subjects->left_out[subject] != LEFT_AFTER_FAILURE;
+    return subjects->left_out[subject] != LEFT_IGNORED && !subjects->of_handlers[subject];
 }
 
 /* No result shows what a lock around side effects without a key protects. So a late one is harm, unless it was the only
@@ -91,30 +99,37 @@ static void check_late_effect(const struct result_judge *j, const struct judged_
             .kind = RESULT_LATE_EFFECT, .about = name, .asker = NONE16, .differs.place.index = name, .got = &j->got};
 }
 
-/* Steps 1 to 3, for the components that are not hidden. RESULT_UNJUDGED: the run has to settle first. */
+/* Steps 2 and 3, for the components that are not hidden. */
+static void look_beyond_data(struct result_judge *j, const struct judged_run *run, struct result_verdict *verdict)
+{
+    const bool judges_progress = !ignores_rule(j, INV_NEVER_STUCK);
+    const enum deadlock deadlock = judges_progress ? check_deadlock(j, run->sim, verdict) : DEADLOCK_NONE;
+    if (judges_progress && deadlock != DEADLOCK_FOUND)
+        check_progress(j, run->sim, verdict);
+    if (!is_harm(j, verdict->kind) && !ignores_rule(j, INV_ONLY_HOLDER_WORKS))
+        check_work_of_locks(j, run->sim, verdict);
+    if (is_harm(j, verdict->kind))
+        return;
+    verdict->probe_is_open |= deadlock == DEADLOCK_UNDECIDED;
+    if (deadlock == DEADLOCK_UNDECIDED)
+        verdict->kind = RESULT_NOT_COMPARED;
+    else if (!ignores_rule(j, INV_RIGHT_RESULT))
+        check_late_effect(j, run, verdict);
+}
+
+/* Steps 1 to 3. RESULT_UNJUDGED: the run has to settle first. */
 static void look_for_harm(struct result_judge *j, const struct judged_run *run, struct result_verdict *verdict)
 {
     *verdict = (struct result_verdict){.about = NONE16, .asker = NONE16, .got = &j->got};
     result_read(&j->subjects, run->sim, &j->got);
     verdict->kind = judge_data(j, run, verdict);
-    if (verdict->kind == RESULT_UNJUDGED)
-        return;
-    const enum deadlock deadlock = check_deadlock(j, run->sim, verdict);
-    if (deadlock != DEADLOCK_FOUND)
-        check_progress(j, run->sim, verdict);
-    if (!is_worse_than_half_done(verdict->kind))
-        check_work_of_locks(j, run->sim, verdict);
-    if (is_worse_than_half_done(verdict->kind))
-        return;
-    if (deadlock == DEADLOCK_UNDECIDED)
-        verdict->kind = RESULT_NOT_COMPARED;
-    else
-        check_late_effect(j, run, verdict);
+    if (verdict->kind != RESULT_UNJUDGED)
+        look_beyond_data(j, run, verdict);
 }
 
-static bool part_is_worse(enum result_kind of_part, enum result_kind of_whole)
+static bool part_is_worse(const struct result_judge *j, enum result_kind of_part, enum result_kind of_whole)
 {
-    return is_worse_than_half_done(of_part) || (of_part == RESULT_HALF_DONE && of_whole == RESULT_EXCUSED);
+    return is_harm(j, of_part) || (of_part == RESULT_HALF_DONE && of_whole == RESULT_EXCUSED);
 }
 
 /* Step 4: replaces the verdict by that of a single component, if that is worse. */
@@ -122,7 +137,7 @@ static void judge_components_alone(struct result_judge *j, const struct judged_r
                                    struct result_verdict *verdict)
 {
     ASSERT(j->subjects.hidden == 0);
-    for (uint64_t left = j->components; left != 0 && !is_worse_than_half_done(verdict->kind); left &= left - 1) {
+    for (uint64_t left = j->components; left != 0 && !is_harm(j, verdict->kind); left &= left - 1) {
         const uint64_t component = UINT64_C(1) << lowest_bit(left);
         j->subjects.hidden = ~component;
         j->judged = processes_in(&j->c->model, component);
@@ -134,7 +149,7 @@ static void judge_components_alone(struct result_judge *j, const struct judged_r
             verdict->kind = RESULT_UNJUDGED;
             break;
         }
-        if (part_is_worse(alone.kind, verdict->kind)) {
+        if (part_is_worse(j, alone.kind, verdict->kind)) {
             if (alone.nearest != NULL && verdict->nearest != NULL) /* reports show it beside the whole result */
                 alone.nearest = verdict->nearest;
             *verdict = alone;
@@ -142,6 +157,7 @@ static void judge_components_alone(struct result_judge *j, const struct judged_r
             verdict->kind = RESULT_NOT_COMPARED; /* what is unknown about a part is unknown about the whole */
             verdict->still_changes |= alone.still_changes;
             verdict->may_be_wrong |= alone.may_be_wrong;
+            verdict->probe_is_open |= alone.probe_is_open;
         }
     }
     j->subjects.hidden = 0;
@@ -161,6 +177,9 @@ static void find_skipped_work(struct result_judge *j, struct sim *sim)
     const uint32_t skipped = workers_that_skipped(j, sim, a_job_waits(j));
     if (skipped == 0)
         return;
+    /* A handler has made up for the work. The question about that ending shows what is missing, or a line lists it. */
+    if (result_has_new_value(j, &j->got) && (j->has_ending || line_accepts_result(j, sim, &j->got)))
+        return;
     const struct judged_run obliged = describe_run_after_faults(j, sim, ALL_COMPONENTS, skipped);
     const struct references *all = references_of(j, &obliged.starts, SERIAL_WHOLE);
     if (all == NULL || matches_whole_reference(j, &j->got, unbroken_references(all)))
@@ -169,7 +188,7 @@ static void find_skipped_work(struct result_judge *j, struct sim *sim)
     if (all == NULL || matches_whole_reference(j, &j->got, every_reference(all)))
         return;
 
-    const struct result *complete = all->n_whole > 0 ? nearest_reference(j, every_reference(all)) : &j->calm;
+    const struct result *complete = all->n_whole > 0 ? nearest_reference(j, &j->got, every_reference(all)) : &j->calm;
     struct result_pair pair;
     for (uint32_t i = 0, k = 0; result_next_pair(&j->got, complete, &i, &k, &pair);)
         if (!values_match(j, &pair))
@@ -188,7 +207,7 @@ static void find_other_ending(struct result_judge *j, const struct judged_run *r
 
     const bool has_settled = play_until_settled(j, run->sim, &j->later, &(ns){0});
     if (!has_settled) {
-        note_other_ending(j, &j->got, SHOW_DIFFERENCES);
+        note_other_ending(j, run->sim, &j->got, SHOW_DIFFERENCES);
         return;
     }
     const struct judged_run copy = describe_run(j, j->later.r->sim, ALL_COMPONENTS);
@@ -197,13 +216,13 @@ static void find_other_ending(struct result_judge *j, const struct judged_run *r
     if (is_fault_free)
         return;
     if (!is_in_outage(j, &copy)) {
-        note_other_ending(j, &j->recovered, SHOW_DIFFERENCES);
+        note_other_ending(j, copy.sim, &j->recovered, SHOW_DIFFERENCES);
         return;
     }
 
     const enum outlook outlook = play_recovery(j, copy.sim);
     if (outlook == WORK_UNKNOWN) {
-        note_other_ending(j, &j->got, SHOW_DIFFERENCES);
+        note_other_ending(j, run->sim, &j->got, SHOW_DIFFERENCES);
         return;
     }
     is_fault_free = judge_recovered_ending(j);
@@ -218,7 +237,8 @@ static void guess_from_calm_result(const struct result_judge *j, struct sim *sim
 {
     const struct reference calm = {.result = j->calm};
     verdict->unproved = guess_excused_rules(j, sim);
-    verdict->may_be_wrong |= something_happened_too_often(j, (struct reference_span){&calm, 1});
+    for (const struct result_entry *entry = j->got.entry; entry < j->got.entry + j->got.n; entry++)
+        verdict->may_be_wrong |= has_moved_too_far(j, (struct reference_span){&calm, 1}, entry);
 }
 
 /* Steps 1 to 5. Returns false if the run has to settle first. The verdict is then RESULT_UNJUDGED. */
@@ -239,15 +259,15 @@ static bool try_to_judge(struct result_judge *j, struct sim *sim, bool has_settl
     if (was_compared && !is_worse_than_half_done(verdict->kind))
         add_excused_rules(j, &run, verdict);
     if (verdict->kind == RESULT_RIGHT) {
-        if (!run.fault_lasts)
-            find_skipped_work(j, sim);
         if (j->looks_for_endings)
             find_other_ending(j, &run);
+        if (!run.fault_lasts)
+            find_skipped_work(j, sim);
     } else if (verdict->kind == RESULT_NOT_COMPARED) {
-        if (ignores_rule(j, INV_RIGHT_RESULT)) {
+        if (ignores_rule(j, INV_RIGHT_RESULT) && !verdict->probe_is_open) {
             verdict->kind = RESULT_UNJUDGED;
             verdict->may_be_wrong = false;
-        } else if (j->scope.workers > RESULT_WORKERS_MAX) {
+        } else if (j->scope.workers > RESULT_WORKERS_MAX && !ignores_rule(j, INV_RIGHT_RESULT)) {
             guess_from_calm_result(j, sim, verdict);
         }
     }
@@ -275,6 +295,10 @@ bool result_judge(struct result_judge *j, struct sim *sim, struct result_verdict
     const bool has_unknown_line = j->has_unknown_line; /* set by result_line_comes_true() in play_on.c */
     if (!is_judged)
         is_judged = judge_when_settled(j, sim, verdict);
+    if (!is_judged && ignores_rule(j, INV_RIGHT_RESULT)) { /* the other rules need no final data */
+        const struct judged_run run = describe_run(j, sim, ALL_COMPONENTS);
+        look_beyond_data(j, &run, verdict);
+    }
     const bool is_unknown = has_unknown_line || (!is_judged && !ignores_rule(j, INV_RIGHT_RESULT));
     if (is_unknown && !is_worse_than_half_done(verdict->kind))
         verdict->kind = unknown_future(j, verdict);

@@ -6,8 +6,7 @@
  * judged run.
  *
  * The kinds of verdict are ordered (enum result_kind): UNJUDGED, NOT_COMPARED, RIGHT, OTHER_ENDING, EXCUSED, HALF_DONE,
- * WRONG, LATE_EFFECT, STUCK, STALE_WORK, REFUSED_WORK. HALF_DONE breaks the rule whole-work, and the kinds after it
- * right-result.
+ * WRONG, LATE_EFFECT, STUCK, STALE_WORK, REFUSED_WORK. result_rule() says which rule each breaks.
  *
  * Judging too mildly is the dangerous error, because an unsafe design may then count as SAFE. What cannot be decided is
  * NOT_COMPARED, which keeps a search from proving safety.
@@ -43,7 +42,6 @@ struct judged_run {
     bool lacks_some_starts;  /* some optional starts are not in `starts`, so no result can be proved wrong */
     bool stopped_midway;     /* some start has stopped between two changes of a round */
     bool worker_stays_down;  /* a worker that has written something is down */
-    bool handler_wrote;      /* a failure handler has written something */
     uint64_t late_effect;    /* the components in which a start has START_LATE_EFFECT */
 };
 
@@ -78,10 +76,12 @@ bool values_match(const struct result_judge *j, const struct result_pair *pair);
 bool matches_whole_reference(const struct result_judge *j, const struct result *result, struct reference_span span);
 /* Whether some reference has pair.a at this place, whatever it has elsewhere. */
 bool value_is_possible(const struct result_judge *j, struct reference_span span, struct result_pair pair);
-bool something_happened_too_often(const struct result_judge *j, struct reference_span span);
+/* Whether this is a number outside the range of its first value and its values in the references. */
+bool has_moved_too_far(const struct result_judge *j, struct reference_span span, const struct result_entry *entry);
 uint64_t component_of_place(const struct result_judge *j, struct result_place place);
 bool differs_only_in(const struct result_judge *j, const struct result *reference, uint64_t components);
-const struct result *nearest_reference(const struct result_judge *j, struct reference_span span);
+const struct result *nearest_reference(const struct result_judge *j, const struct result *result,
+                                       struct reference_span span);
 /* Fills `nearest`, `differs`, `about`, `beside`, `each_is_possible` and `only_difference`. */
 void describe_difference(const struct result_judge *j, struct reference_span span, struct result_verdict *verdict);
 int64_t count_waiting_jobs(const struct result_judge *j, const struct result *result);
@@ -92,6 +92,23 @@ static inline bool job_may_be_lost(const struct result_judge *j)
 {
     return a_job_waits(j) && !ignores_rule(j, INV_NO_LOST_JOB);
 }
+
+/* --- new_endings.c, ending_notes.c --- */
+
+/* What a result is that matches no whole reference. */
+struct classified {
+    enum { WORK_REPEATED, WORK_LOST, MERELY_NEW, LISTED_BY_LINE } kind;
+    bool is_astray;            /* a component that differs has a new value */
+    uint32_t new_subject;      /* that of the first new value */
+    uint64_t components;       /* those that differ from the nearest reference */
+    struct result_pair blamed; /* for the first two kinds: the place that shows it, unless a job waits */
+};
+/* `result` is that of `sim`. */
+struct classified classify_ending(struct result_judge *j, struct sim *sim, const struct result *result,
+                                  struct reference_span span);
+/* Notes a new or listed ending for the answer. Returns false for any other kind. */
+bool accept_ending(struct result_judge *j, struct sim *sim, const struct result *result, struct classified ending);
+const struct other_ending *describe_wrong_ending(struct result_judge *j, struct sim *sim, struct reference_span span);
 
 /* --- compare.c --- */
 

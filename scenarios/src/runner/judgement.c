@@ -118,10 +118,10 @@ static void judge(const struct run *r, const struct violation *v, uint32_t n, bo
         add(out, finding_at(of_result, sim_now(r->sim)), false);
         out->questions |= of_result == INV_WHOLE_WORK ? RULE_BIT(ASKS_HALF_DONE) : 0;
     }
-    if (has_result && r->result.ending != NULL && !(r->c->confirmed >> DOUBT_ENDING & 1))
+    if (has_result && r->result.ending != NULL)
         out->questions |= RULE_BIT(ASKS_ENDING);
     if (has_result && r->result.may_be_wrong)
-        add(out, finding_at(INV_RIGHT_RESULT, sim_now(r->sim)), true);
+        add(out, finding_at(r->result.probe_is_open ? INV_ONLY_HOLDER_WORKS : INV_RIGHT_RESULT, sim_now(r->sim)), true);
     if (r->c->n_expectations > 0 && first_false_always(r) != NS_NEVER)
         add(out, finding_at(RULE_ALWAYS, first_false_always(r)), false);
     if (run_has_error(r))
@@ -166,8 +166,8 @@ static bool judge_deadlock(struct run *r)
     if (r->compared->result.n_deadlocked == 0) {
         run_free(r->compared);
         r->compared = NULL;
-    } else if (r->compared->judgement.harms & ~r->judgement.harms & RULE_BIT(INV_RIGHT_RESULT)) {
-        add(&r->judgement, finding_at(INV_RIGHT_RESULT, r->compared->end_ns), false);
+    } else if (r->compared->judgement.harms & ~r->judgement.harms & RULE_BIT(INV_NEVER_STUCK)) {
+        add(&r->judgement, finding_at(INV_NEVER_STUCK, r->compared->end_ns), false);
     }
     return true;
 }
@@ -340,8 +340,8 @@ static const struct threshold_row {
     rule_set besides; /* rules that count in either case */
 } threshold_table[THRESHOLDS] = {
     [THRESHOLD_RUN] = {false, ALWAYS_WANTED},
-    [THRESHOLD_GRADER] = {false, ALWAYS_WANTED | RULE_BIT(INV_RIGHT_RESULT)},
-    [THRESHOLD_SEARCH] = {false, ALWAYS_WANTED | RULE_BIT(INV_RIGHT_RESULT) | ERRORS_WANTED},
+    [THRESHOLD_GRADER] = {false, ALWAYS_WANTED | RULES_OF_BAD_ENDS},
+    [THRESHOLD_SEARCH] = {false, ALWAYS_WANTED | RULES_OF_BAD_ENDS | ERRORS_WANTED},
     [THRESHOLD_HARM] = {true, ALWAYS_WANTED | ERRORS_WANTED},
 };
 

@@ -59,6 +59,18 @@ static inline bool place_is_hash(struct result_place place)
     return place.kind == PLACE_ROW_CONTENTS || place.kind == PLACE_LINKS;
 }
 
+/* It counts something, so a result leaves it out if it is 0. */
+static inline bool place_counts(struct result_place place)
+{
+    return place.kind == PLACE_EFFECT || place.kind == PLACE_ROWS || place.kind == PLACE_COUNT;
+}
+/* A result has such a place, but it is gone when an `at end` line looks. */
+static inline bool place_expires(const struct model_plan *p, struct result_place place)
+{
+    const bool is_in_table = place.kind == PLACE_ROWS || (place.kind >= PLACE_ROW && place.kind <= PLACE_COUNT);
+    return is_in_table && p->tables[place.index].expiry != 0;
+}
+
 struct result_entry {
     struct result_place place;
     struct value value;
@@ -72,6 +84,11 @@ static inline bool value_is_placeholder(struct value v) { return v.tag == TAG_NS
 
 /* Only in `struct other_ending`: a job that has run out of attempts. */
 #define RESULT_DEAD_JOB ((struct value){-1, TAG_INT})
+
+/* The hash of a result is the sum of these, so that one entry can change without a look at the others. */
+uint64_t result_entry_hash(const struct result_entry *entry);
+/* By place, then by value. memcmp() would give another order on a big-endian machine. */
+bool entry_is_higher(const struct result_entry *a, const struct result_entry *b);
 
 /* Sorted by place. A place that is not listed is none, or 0 if it counts something. */
 struct result {
@@ -95,7 +112,7 @@ enum result_kind {
     RESULT_UNJUDGED,     /* nobody asked, or the run came to no end of its own */
     RESULT_NOT_COMPARED, /* there are too many starts or orders, no reference keeps the rules, or it never settles */
     RESULT_RIGHT,
-    RESULT_OTHER_ENDING, /* no run without faults has it, but the requirements of the file judge it */
+    RESULT_OTHER_ENDING, /* no run without faults has it, but it is merely new, or a line of the file accepts it */
     RESULT_EXCUSED,      /* work is missing, and a row of model/plan/excuse.h covers that */
     RESULT_HALF_DONE,
     RESULT_WRONG,
@@ -118,6 +135,7 @@ struct result_verdict {
     /* It is not compared, but has a sign of harm: there are too many workers and a number exceeds that of the run
      * without faults, or two nodes still lead when a limit ends the watch for them. */
     bool may_be_wrong;
+    bool probe_is_open;   /* it is not compared, because a probe for never-stuck or only-holder-works met a limit */
     bool lacks_reference; /* it is not compared, because each reference run breaks a rule */
     bool still_changes;   /* it is not compared, because the run was played on and did not settle */
     ns settled_at; /* the run ended before its result was final, and this is the result at that time; 0: it did not */
@@ -130,20 +148,28 @@ struct result_verdict {
     struct result_pair differs; /* a is this run's value, and b that of `nearest` */
     struct result_pair beside;  /* if each value is possible: one that does not go with it. Else a equals b */
     bool each_is_possible;      /* every value can occur without faults, but not all together */
-    bool by_handler;            /* a failure handler has led to this ending, and nothing happened too often */
     bool only_difference;       /* without this key, column or effect the result would be right */
     uint32_t n_deadlocked;      /* RESULT_STUCK: so many threads wait for each other; 0: it is no deadlock */
     struct deadlocked deadlocked[DEADLOCK_TOLD_MAX]; /* the first of them */
     /* This run's result, and the most similar one without faults, or NULL. They last until the judge's next verdict. */
     const struct result *got, *nearest;
-    /* Below RESULT_HALF_DONE: the run's ending, if only a fault leads to it; else NULL. It lasts as long. */
+    /* Below RESULT_HALF_DONE: the run's ending, if the user is to be asked about it; else NULL. It lasts as long. */
     const struct other_ending *ending;
+    const struct other_ending *wrong_ending; /* RESULT_WRONG: what a line would have to list to accept it */
 };
 
 /* The rule that a verdict breaks; NONE32: none. */
 static inline uint32_t result_rule(enum result_kind kind)
 {
-    return kind > RESULT_HALF_DONE ? INV_RIGHT_RESULT : kind == RESULT_HALF_DONE ? INV_WHOLE_WORK : NONE32;
+    switch (kind) {
+    case RESULT_HALF_DONE: return INV_WHOLE_WORK;
+    case RESULT_WRONG:
+    case RESULT_LATE_EFFECT: return INV_RIGHT_RESULT;
+    case RESULT_STUCK: return INV_NEVER_STUCK;
+    case RESULT_STALE_WORK:
+    case RESULT_REFUSED_WORK: return INV_ONLY_HOLDER_WORKS;
+    default: return NONE32;
+    }
 }
 
 /* The judge plays a few runs of the case now, and more as verdicts need them. The case must outlive it. NULL: no
@@ -193,7 +219,7 @@ enum left_out {
     LEFT_LEASE,         /* the owner or the end of a lease in a plain table */
     LEFT_VARIES,        /* it holds values that are computed from times, tokens or generated values */
     LEFT_FENCE,         /* it holds a copy of a lock's token or deadline, with which the programs fence their writes */
-    LEFT_AFTER_FAILURE, /* only failure handlers write it */
+    LEFT_AFTER_FAILURE, /* only failure handlers write it, and a requirement judges it */
     LEFT_UNSETTLED,     /* it never stops changing */
     LEFT_PEERS,         /* the nodes talk to each other, so they cannot run one after another */
     LEFT_IGNORED,
@@ -222,31 +248,65 @@ bool result_is_worker(const struct result_judge *j, uint32_t process);
 /* By process. A service never ends without faults, claims jobs, or has `restart after`. */
 const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
 
-/* The different results that are no harm, but that only a fault leads to (scenarios/src/oracle/endings.c). It has no
- * pointers, so that a process can tell it to another. */
-#define ENDINGS_MAX 4
 #define ENDING_PLACES_MAX 6
+#define LISTED_PLACES_MAX 32
+/* A result that is no harm, but that only a fault leads to (scenarios/src/oracle/endings.c). */
+struct other_ending {
+    struct ending_facts {
+        uint64_t hash;
+        uint32_t n, n_listed; /* n_listed 0: no line can list it */
+        uint32_t unusual;     /* a bit for each listed entry with a new value */
+        uint32_t culprit;     /* 1 + the subject of a new value, if `ignore rule same-ending` does not accept it */
+        uint32_t log;         /* the same, if only failure handlers write that subject, and all else is as usual */
+        bool is_calm;         /* the workers end like this if they run at the same time, without faults */
+        bool is_accepted;     /* nobody is asked about it, but a line that is offered must not rule it out */
+    } is;
+    struct result_entry entry[ENDING_PLACES_MAX];  /* what a question shows */
+    struct result_entry listed[LISTED_PLACES_MAX]; /* what a line must list (scenarios/src/oracle/listed.c) */
+};
+
+/* A set of them. It has no pointers, so that a process can tell it to another. Each cell of `check` has one, so the
+ * endings share their entries. */
+#define ENDINGS_MAX 24
+#define ENDING_ENTRIES_MAX 80
 #define SKIPPED_SUBJECTS_MAX 4
 struct endings {
     uint32_t n;
-    bool more;           /* there are more than ENDINGS_MAX */
+    bool has_question;   /* not all of them are accepted */
+    bool more;           /* there was no room for some */
     bool by_requirement; /* a requirement has accepted another one, which is not listed */
+    bool by_ignore_line; /* `ignore rule same-ending` has */
     /* 1 + a subject whose change a worker has skipped in a right run (skipped_work.c), highest first; 0: no more */
     uint32_t skipped[SKIPPED_SUBJECTS_MAX];
     struct result_entry skipped_example; /* a place of the first such subject, and what it ended as */
-    struct other_ending {
-        uint64_t hash;
-        uint32_t n;
-        struct result_entry entry[ENDING_PLACES_MAX];
-    } ending[ENDINGS_MAX];
+    uint32_t n_entries;
+    struct result_entry entry[ENDING_ENTRIES_MAX];
+    struct packed_ending {
+        struct ending_facts is;
+        uint8_t entry[ENDING_PLACES_MAX], listed[LISTED_PLACES_MAX]; /* indexes of the entries above */
+    } packed[ENDINGS_MAX];
 };
+void endings_add(struct endings *all, const struct other_ending *ending);
+void endings_add_skipped(struct endings *all, uint32_t skipped, const struct result_entry *example);
+struct other_ending endings_get(const struct endings *all, uint32_t i);
 /* A right result is examined only while this is on, because that takes further runs. j may be NULL. */
-void result_look_for_endings(struct result_judge *j, bool is_wanted);
+enum endings_wanted {
+    NO_ENDINGS,
+    ENDINGS_OF_WORK, /* but not of what only failure handlers write: a replay's own faults are meant to reach those */
+    NEW_VALUES,      /* only those with a new value. After several restarts, most runs have some other ending */
+    ALL_ENDINGS
+};
+void result_look_for_endings(struct result_judge *j, enum endings_wanted wanted);
 const struct endings *result_endings(const struct result_judge *j); /* of its verdicts so far */
 /* Adds the ending of the run s to `all`, if only a fault leads to it. `all` is for the case with these `names`. */
 void result_add_ending(struct result_judge *j, struct sim *s, const struct names *names, struct endings *all);
+/* The values that a place has in the serial runs, at any time. Number 0 is its first value. */
+struct value result_usual_value(struct result_judge *j, struct result_place place, uint32_t number, bool *exists);
 bool each_start_is_a_request(const struct compiled *c);
 void endings_join(struct endings *all, const struct endings *more);
+/* Only the endings themselves, from a case with the names `from` to one with the names `to`. */
+void endings_join_renamed(struct endings *all, const struct names *to, const struct endings *more,
+                          const struct names *from);
 
 /* Why no comparison sees a place that the programs write, although a user may take it for judged. */
 enum unseen_because {

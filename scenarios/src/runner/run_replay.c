@@ -88,6 +88,7 @@ static void judge_as_search(struct compiled *c, const struct replay_rules *x)
     }
     if (x->kind == JUDGING_SEARCH) {
         c->signs = x->search->signs;
+        c->calls_ending_wrong = false;
         c->expectations = x->search->expectations;
         c->n_expectations = x->search->n_expectations;
         c->n_asks = c->n_choices = 0;
@@ -202,7 +203,7 @@ static struct run *new_with(const struct compiled *c, const struct replay *x, un
     bool judges = x->rules.judges_result || c->signs & RULES_OF_RESULTS;
     r->judge = c->judge != NULL || !judges ? c->judge : result_judge_new(c);
     if (r->judge != c->judge && (x->rules.asks_about_ending || reads_judgement(x)))
-        result_look_for_endings(r->judge, true);
+        result_look_for_endings(r->judge, ENDINGS_OF_WORK);
     if (r->judge != NULL) {
         r->model.roles = result_roles(r->judge);
         r->model.lock_work = result_lock_work(r->judge);

@@ -146,19 +146,16 @@ printf '%s\n' 'fencepost 2' 'table t' '  row r n 100' 'node a' 'a:' '  update t/
 check "the answer names a write that a restart repeats" 4 check debit.fence
 says 'UNDECIDED, one question: may each start of a worker change t.n again'
 printf '%s\n' 'fencepost 2' 'table t' 'node a' 'a:' '  insert t/1 n 1' '  on timeout: effect "refund" key "1"' 'may drop' >refund.fence
-check "the first line says that a handler's side effect was not compared" 4 check refund.fence
-begins 'UNDECIDED, 2 questions: does it matter whether and how often "refund" happens'
+check "a side effect that only a handler has is a question" 4 check refund.fence
+begins 'UNDECIDED, one question: may a run end with "refund" done 1 time'
 for search in 'fuzz -n 50' 'exhaust --faults 1'; do
     # shellcheck disable=SC2086 # a command with its options
-    "$fencepost" $search refund.fence >searched 2>&1
-    name="$search names that side effect too"
-    holds searched 'Only a failure leads to `effect "refund"`'
+    check "$search asks about that side effect too" 4 $search refund.fence
+    says '"refund" done 1 time'
 done
 for line in 'ignore effect "refund"' 'at end: expect effect "refund" at most once'; do
     with refund.fence "$line"
-    check "a search does not name it after: $line" 0 fuzz -n 50 more.fence
-    cat out err >searched
-    holds_not searched 'Only a failure leads'
+    check "a search does not ask after: $line" 0 fuzz -n 50 more.fence
 done
 with refund.fence 'ignore refund'
 check "ignore with the bare name of a side effect" 2 check more.fence

@@ -69,6 +69,8 @@ TEST("a deadlock has one severity, whether a limit or `until` ends its run")
 {
     CHECK(is_judged(DEADLOCK, SEVERITY_HARM, STANDING_FAILS));
     CHECK(is_judged(DEADLOCK "until 5m\n", SEVERITY_HARM, STANDING_FAILS));
-    CHECK(is_judged(DEADLOCK "ignore rule right-result\n", SEVERITY_NONE, STANDING_FAILS)); /* it stops at the limit */
-    CHECK(is_judged(DEADLOCK "ignore rule right-result\nuntil 5m\n", SEVERITY_NONE, STANDING_PASSES));
+    CHECK(is_judged(DEADLOCK "ignore rule never-stuck\n", SEVERITY_NONE, STANDING_FAILS)); /* it stops at the limit */
+    CHECK(is_judged(DEADLOCK "ignore rule right-result\nuntil 5m\n", SEVERITY_HARM, STANDING_FAILS));
+    CHECK(is_judged(DEADLOCK "ignore rule right-result\nignore rule never-stuck\nuntil 5m\n", SEVERITY_NONE,
+                    STANDING_PASSES));
 }

@@ -334,6 +334,8 @@ static void take_effect(struct compile *c, struct expectation *e)
 {
     e->what = EXPECT_EFFECT;
     e->times = take_effects(c, &e->text, e->negated);
+    if (!c->bad && at_word(c, "with"))
+        complain(c, c->t, "only a rule, or an 'at end' line for all cases, can name a key; put this line into a rule");
     if (e->negated && e->times.least > 0 && e->times.most == NONE32) { /* `not effect "x"` is `effect "x" 0 times` */
         e->times = (struct times){0, e->times.least - 1};
         e->negated = false;
@@ -512,7 +514,8 @@ static void take_violation(struct compile *c)
     struct expected_violation v = {.by = NONE16, .from = -1, .to = -1};
     const struct token *at = c->t;
     uint32_t symbol;
-    v.rules = take_word(c, "split-brain") ? SPLIT_BRAIN_RULES : RULE_BIT(take_invariant(c, false));
+    v.rules = take_word(c, "split-brain") ? SPLIT_BRAIN_RULES : rules_meant_by(take_invariant(c, false));
+    c->out->calls_ending_wrong |= v.rules == RULES_OF_BAD_ENDS;
     for (uint32_t i = 0; i < c->out->n_expected; i++)
         if (c->out->expected[i].rules == v.rules)
             complain(c, at, "'%s' appears twice; remove one", at->text);
@@ -536,10 +539,10 @@ static void take_sign(struct compile *c)
 {
     const struct token *at = c->t;
     uint32_t sign = take_invariant(c, true);
-    if (c->out->signs >> sign & 1)
+    if ((c->out->signs & rules_meant_by(sign)) == rules_meant_by(sign))
         complain(c, at, "'%s' appears twice; remove one", at->text);
-    c->out->signs |= RULE_BIT(sign);
-    c->out->required |= RULE_BIT(sign);
+    c->out->signs |= rules_meant_by(sign);
+    c->out->required |= rules_meant_by(sign);
 }
 
 void compile_case_line(struct compile *c)

@@ -6,7 +6,7 @@
  *       after w1 writes db within 5s: expect effect "charge"
  *
  * Each indented line becomes a `struct own_line`: when to check, and an expression. A *fact* is an operand of that
- * expression which asks about the run's events, such as `effect "charge"`. Each fact has one bit within its line.
+ * expression which asks about the run's events, such as `effect "charge"`. Each event has one bit within its line.
  * syntax/rule_names.c has numbered the rules before, and model/queries/own_rule.h evaluates them in a run.
  */
 #include <string.h>
@@ -56,13 +56,52 @@ static struct pattern take_rule_event(struct compile *c)
     return e.pattern;
 }
 
+/* Refuses the key at c->t if each step with this side effect has a literal for its key, and none has this one. */
+static void check_effect_key(struct compile *c, const char *effect)
+{
+    const struct token *tokens = c->s->src.tokens.row, *other = NULL;
+    for (const struct token *t = tokens + 1; t < tokens + c->s->src.tokens.n; t++) {
+        const bool begins_step = t[-1].kind == T_END || t[-1].kind == T_CLOSE || t[-1].kind == T_COLON;
+        if (!begins_step || !token_is(t, "effect") || (t[1].kind == T_STRING && strcmp(t[1].text, effect) != 0))
+            continue;
+        const bool is_literal = token_is(&t[2], "key") && (t[3].kind == T_STRING || t[3].kind == T_NUMBER) &&
+                                (t[4].kind == T_END || token_is(&t[4], "for"));
+        if (!is_literal || (t[3].kind == c->t->kind && strcmp(t[3].text, c->t->text) == 0))
+            return;
+        other = &t[3];
+    }
+    if (other != NULL && (c->t->kind == T_STRING || c->t->kind == T_NUMBER))
+        complain(c, c->t, "no step has \"%.60s\" with this key; did you mean %s%.60s%s?", effect,
+                 other->kind == T_STRING ? "\"" : "", other->text, other->kind == T_STRING ? "\"" : "");
+}
+
+/* Takes `with key 7` or `with key "ann"`. */
+static void take_effect_key(struct compile *c, struct pattern *effect)
+{
+    need_word(c, "key");
+    const bool is_text = c->t->kind == T_STRING;
+    if (!c->bad && !is_text && peek_literal(c) == NULL)
+        complain_expected(c, "a number or a text, as in effect \"mail\" once with key 7");
+    check_effect_key(c, name_text(c, (name_id)effect->value[0]));
+    effect->n_fields = 2;
+    effect->which[1] = EFFECTS_KEY;
+    effect->tag[1] = is_text ? TAG_TEXT : TAG_INT;
+    effect->value[1] = is_text ? name_of(c, take_text(c)) : (int64_t)take_count(c, 0, INT64_MAX, "a key");
+}
+
+static uint32_t events_in_line(const struct compile *c)
+{
+    uint32_t events = 0;
+    for (uint32_t i = c->events.own_line->facts.first; i < c->facts.n; i++)
+        events += c->facts.row[i].kind == FACT_EVENT;
+    return events;
+}
+
 uint16_t take_fact(struct compile *c)
 {
     const struct token *from = c->t;
-    struct fact f = {.kind = FACT_EVENT, .bit = UINT32_C(1) << c->events.own_line->facts.n};
-    if (c->events.own_line->facts.n == LINE_FACTS_MAX || c->facts.n == NONE16) {
-        complain(c, from, "a line of a rule can name at most %d events, and a file %d", LINE_FACTS_MAX, NONE16);
-    } else if (at_word(c, "no")) {
+    struct fact f = {.kind = FACT_EVENT};
+    if (at_word(c, "no")) {
         struct expectation e = {0};
         take_no_leader(c, &e);
         f.kind = FACT_NO_LEADER;
@@ -73,9 +112,16 @@ uint16_t take_fact(struct compile *c)
     if (!c->bad && token_is(from, "effect") && (at_word(c, "once") || at_word(c, "at") || peek_literal(c) != NULL)) {
         f.kind = FACT_EFFECTS;
         f.times = take_times(c);
+        if (take_word(c, "with"))
+            take_effect_key(c, &f.pattern);
     }
+    if (!c->bad && token_is(from, "effect") && (at_word(c, "key") || at_word(c, "with")))
+        complain(c, c->t, "the key follows the number of times, as in effect \"mail\" once with key 7");
+    if ((f.kind == FACT_EVENT && events_in_line(c) == LINE_FACTS_MAX) || c->facts.n == NONE16)
+        complain(c, from, "a line of a rule can name at most %d events, and a file %d", LINE_FACTS_MAX, NONE16);
     if (c->bad)
         return 0;
+    f.bit = f.kind == FACT_EVENT ? UINT32_C(1) << events_in_line(c) : 0;
     f.text = tokens_text(c->arena, from, c->t);
     *LIST_ADD(c->arena, &c->facts) = f;
     c->events.own_line->facts.n++;

@@ -399,7 +399,7 @@
       "confirms that each start of a worker is a request of its own, and may repeat a change",                         \
       "ignore rule one-request")                                                                                       \
     X("same-ending", WORDS_EXPECTATIONS, 1, "ignore rule same-ending",                                                 \
-      "confirms that a run may end in a state that only a fault leads to",                                             \
+      "confirms that a run may end as after a restart or an early stop, although no run without faults does",          \
       "ignore rule same-ending")                                                                                       \
     X("no-deadlock", WORDS_EXPECTATIONS, 1, "ignore rule no-deadlock",                                                 \
       "confirms that a transaction may fail in a deadlock, and not be tried again",                                    \
@@ -645,8 +645,8 @@
       "checks a column of a row; the value is `none` if the row does not exist", "at end: expect lease/a.epoch = 1")   \
     X("STORE.token", WORDS_EXPECTATIONS, 1, "expect STORE.token = N",                                                  \
       "checks the highest token that the store has seen", "at end: expect ledger.token <= 2")                          \
-    X("effect", WORDS_EXPECTATIONS, 1, "expect effect \"NAME\" [at most | at least] once | N times",                   \
-      "checks how often a side effect has happened, with all keys together",                                           \
+    X("effect", WORDS_EXPECTATIONS, 1, "expect effect \"NAME\" [at most | at least] once | N times [with key KEY]",    \
+      "checks how often a side effect has happened. Only a rule or an `at end` line for all cases can name a key",     \
       "at end: expect effect \"charge card\" once")                                                                    \
     X("no leader among", WORDS_EXPECTATIONS, 1, "expect no leader among NAME...",                                      \
       "none of these nodes holds a lock, and nobody was elected by these voters alone",                                \
