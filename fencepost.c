@@ -87,8 +87,8 @@ static const struct command commands[] = {
     {"new", "KIND", "print a starter scenario to adapt", "fencepost new redis-lock -o mine.fence",
      "fencepost new real -o mine.fence -- python3 worker.py",
      "KIND is fencing, redis-lock, sql-lock, sql-jobs, etcd, kubernetes, queue, consumer-group, balance, transfer, "
-     "semaphore, outbox, idempotency-key, deployment, active-passive, heartbeat, clock-skew, election, paxos, raft or "
-     "failover. "
+     "semaphore, outbox, saga, idempotency-key, deployment, active-passive, heartbeat, clock-skew, election, paxos, "
+     "raft or failover. "
      "Edit the file to match your system, then run it. `new real -- COMMAND` writes a file that runs your own program. "
      "`new c-election` writes a node in C, its scenario and a Makefile, into this folder or that of -o. "
      "`new c-lock-service` writes a course project there: a lock server and a store, to be fixed in five stages.",

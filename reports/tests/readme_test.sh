@@ -184,7 +184,7 @@ The run violates the rule no-stale-write.
 With fencing tokens it holds, because the store refused the late write of w1.
 
 The library:
-21 scenarios, 72 cases: all as expected
+22 scenarios, 74 cases: all as expected
 END
 sh .make/replay.sh "$fencepost" scenarios/start | head -n 12 >"$work/actual"
 check README.md "the story of make replay" "$work/expected" "$work/actual"

@@ -135,7 +135,8 @@ static bool is_fault(uint16_t verb)
 static bool is_work(uint16_t verb)
 {
     return verb == V_COMMITS || verb == V_REMOVES || verb == V_ACQUIRES || verb == V_EFFECTS || verb == V_RENEWED ||
-           verb == V_FINISHES || verb == V_CONFIRMS || verb == V_LEADS || verb == V_TAKES_LEAD || verb == V_DECIDES;
+           verb == V_FINISHES || verb == V_CONFIRMS || verb == V_LEADS || verb == V_TAKES_LEAD || verb == V_DECIDES ||
+           verb == V_APPLIES;
 }
 
 static void see_work(const char *path, const struct scenario *s, uint32_t i, void *context)
