@@ -206,9 +206,9 @@ beside_heartbeat 500ms
 check "two leaders are found beside a slow heartbeat" 1 exhaust -k 0 design.fence
 beside_heartbeat 5ms
 check "and beside a fast one" 1 exhaust -k 0 design.fence
-beside_heartbeat 500us
-check "a heartbeat that ends the watch for two leaders early leaves the run undecided" 4 exhaust -k 0 design.fence
-says 'some results were not compared'
+beside_heartbeat 1s
+sed 's|write da/beat n|& / (28 - n)|; s/^until 1m/until 25s/' design.fence >cut-short.fence
+check "a later error that ends the watch for two leaders early leaves the run undecided" 4 run cut-short.fence
 
 # --- the first line, and the list
 

@@ -142,7 +142,7 @@ static struct played play_to_goal(struct result_judge *j, struct observer *copy,
 static bool has_only_piled_up(const struct result_judge *j, struct sim *copy, ns copied_at, ns changed_at)
 {
     const bool changed_in_second_half = changed_at - copied_at >= (sim_now(copy) - copied_at) / 2;
-    return faults_last(j, copy, false) && !awaits_something(j, copy) && !changed_in_second_half;
+    return may_be_held_up(j, copy) && !awaits_something(j, copy) && !changed_in_second_half;
 }
 
 /* Plays a new copy past the ends of its faults, and to this time. False: it is broken, or there is no memory. */

@@ -285,6 +285,7 @@ bool is_replica_or_its_programs(const struct model_plan *p, uint32_t process);
 bool message_is_late(const struct result_judge *j, struct sim *s);
 /* Whether a fault is still in effect. With `but_lost_replicas`, a replica that is down does not count. */
 bool faults_last(const struct result_judge *j, struct sim *s, bool but_lost_replicas);
+bool may_be_held_up(const struct result_judge *j, struct sim *s); /* that, or some request is being served */
 
 /* --- play_on.c --- */
 

@@ -262,8 +262,8 @@ static enum watch_outcome watch_period(const struct watch *w, struct observer *c
         w->node[process].rival = NONE16;
     }
     copy->done_by = NONE16;
-    note_event(w,
-               copy); /* who waits for ever has no events, so the first look finds the work and the second the rivals */
+    /* Who waits for ever has no events, so the first look finds the work and the second the rivals. */
+    note_event(w, copy);
     do {
         note_event(w, copy);
         if (copy->done_by != NONE16 && !keep_suspects(w))

@@ -104,7 +104,7 @@ static struct judged_run collect_starts(const struct result_judge *j, struct sim
 /* Only the faults of the components that are being judged count as lasting. */
 struct judged_run describe_run(const struct result_judge *j, struct sim *sim, uint64_t components)
 {
-    return collect_starts(j, sim, faults_last(j, sim, false), components, 0);
+    return collect_starts(j, sim, may_be_held_up(j, sim), components, 0);
 }
 
 struct judged_run describe_run_after_faults(const struct result_judge *j, struct sim *sim, uint64_t components,

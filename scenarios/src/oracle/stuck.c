@@ -56,9 +56,14 @@ bool faults_last(const struct result_judge *j, struct sim *sim, bool but_lost_re
         if (j->judged & process_bit(process) && !is_exempt)
             return true;
     }
-    /* A process is paused, slow, cut off or without its disk; a message is late; or a request is still being served. */
+    /* A process is paused, slow, cut off or without its disk; or a message or an answer is late. */
     return sim_impaired_among(sim, j->judged, CONDITION_SLOW) || message_is_late(j, sim) ||
-           query_serving(sim, j->judged);
+           query_serving(sim, j->judged, true);
+}
+
+bool may_be_held_up(const struct result_judge *j, struct sim *sim)
+{
+    return faults_last(j, sim, false) || query_serving(sim, j->judged, false);
 }
 
 static bool any_fault_lasts(const struct result_judge *j, struct sim *sim) { return faults_last(j, sim, false); }
