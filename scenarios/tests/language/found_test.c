@@ -39,7 +39,7 @@ static struct run *run_unasked(const struct compiled *c)
 /* A wrong result is a violation only for a case that names it, and then the last one. */
 static uint32_t count_violations(const struct run *r, const struct run *other)
 {
-    bool is_named = r->n_violations > 0 && r->violation[r->n_violations - 1].invariant == INV_RIGHT_RESULT;
+    bool is_named = r->n_violations > 0 && RULES_OF_BAD_ENDS >> r->violation[r->n_violations - 1].invariant & 1;
     return r->n_violations - (is_named && !other->c->violates);
 }
 
