@@ -204,10 +204,30 @@ void note_other_ending(struct result_judge *j, struct sim *sim, const struct res
     note_ending(j, &ending);
 }
 
+/* No line lists what a node has saved. So a value that no serial run saves has a question of its own. */
+static void note_unusual_saves(struct result_judge *j, struct sim *sim, const struct result *result)
+{
+    struct result_pair pair;
+    for (uint32_t i = 0, k = 0; result_next_pair(result, &j->calm, &i, &k, &pair);) {
+        if (pair.place.kind != PLACE_SAVED || !result_pair_differs(&pair) || requirement_covers(j, sim, &pair))
+            continue;
+        bool exists = true, is_usual = false;
+        for (uint32_t number = 0; exists && !is_usual; number++)
+            is_usual = same_in_results(result_usual_value(j, pair.place, number, &exists), pair.a) && exists;
+        if (is_usual)
+            continue;
+        struct other_ending ending = summarise(j, result, SHOW_DIFFERENCES);
+        ending.is.culprit = 1 + subject_of_place(&j->subjects, pair.place);
+        note_ending(j, &ending);
+    }
+}
+
 bool accept_ending(struct result_judge *j, struct sim *sim, const struct result *result, struct classified found)
 {
-    if (found.kind == LISTED_BY_LINE)
+    if (found.kind == LISTED_BY_LINE) {
         note_listed(j, sim, result, found.components);
+        note_unusual_saves(j, sim, result);
+    }
     if (found.kind != MERELY_NEW)
         return found.kind == LISTED_BY_LINE;
     struct other_ending ending = summarise(j, result, SHOW_ALL_CHANGES);
