@@ -67,22 +67,16 @@ static int64_t swapped_name(struct swap swap, uint64_t tag, int64_t name)
     return name == swap.a ? swap.b : swap.a;
 }
 
-static const char *key_in_store(const struct model_plan *p, uint32_t reg)
-{
-    const char *name = p->sim->names->text[p->registers[reg].name], *slash = strchr(name, '/');
-    return slash == NULL ? "" : slash + 1;
-}
-
 /* db/w2 for db/w1. */
 static uint16_t swapped_register(struct swap swap, uint16_t reg)
 {
     const char *const *names = swap.p->sim->names->text;
-    const char *key = key_in_store(swap.p, reg);
+    const char *key = register_key(swap.p, reg);
     if (strcmp(key, names[swap.a]) != 0 && strcmp(key, names[swap.b]) != 0)
         return reg;
     const char *other = names[strcmp(key, names[swap.a]) == 0 ? swap.b : swap.a];
     for (uint16_t i = 0; i < (uint16_t)swap.p->n_registers; i++)
-        if (swap.p->registers[i].store == swap.p->registers[reg].store && strcmp(key_in_store(swap.p, i), other) == 0)
+        if (swap.p->registers[i].store == swap.p->registers[reg].store && strcmp(register_key(swap.p, i), other) == 0)
             return i;
     return reg;
 }
@@ -156,55 +150,62 @@ bool endings_differ_only_in_names(const struct compiled *c, const struct other_e
 
 /* --- the guard ---------------------------------------------------------------------------------------------------- */
 
-/* "It has one of its usual values". That reads better than `!=` if there is only one, or if the ending has no other
- * place. */
-static struct text guard_of(const struct model_plan *p, struct result_judge *j, const struct result_entry *e,
-                            bool is_alone)
+/* "It has one of its usual values" reads better than `!=` if there is only one, or if the ending has no other place. */
+static bool names_usual_values(const struct model_plan *p, struct result_judge *j, const struct result_entry *e,
+                               bool is_alone)
+{
+    bool has_several = false;
+    const bool is_job_end = e->place.kind == PLACE_JOB ||
+                            (e->place.kind >= PLACE_CELL && p->tables[e->place.index].kind == TABLE_QUEUE &&
+                             e->place.column == p->tables[e->place.index].state);
+    (void)result_usual_value(j, e->place, 1, &has_several);
+    return !is_job_end && e->place.kind != PLACE_ROW && (!has_several || is_alone);
+}
+
+static struct text usual_values(const struct model_plan *p, struct result_judge *j, const struct result_entry *e)
 {
     struct result_entry usual = *e;
     struct text t = {0};
     bool exists = false;
-    const bool is_job_end = e->place.kind == PLACE_JOB ||
-                            (e->place.kind >= PLACE_CELL && p->tables[e->place.index].kind == TABLE_QUEUE &&
-                             e->place.column == p->tables[e->place.index].state);
-    (void)result_usual_value(j, e->place, 1, &exists);
-    if (is_job_end || e->place.kind == PLACE_ROW || (exists && !is_alone))
-        return comparison(p, e, false);
     uint32_t n = 0;
     for (; usual.value = result_usual_value(j, e->place, n, &exists), exists; n++)
         SAY(&t, "[? or ]{}", n > 0, comparison(p, &usual, true));
     return PHRASE("[?({})|{}]", n > 1, &t, t);
 }
 
-static bool has_guard(const struct text *guards, struct text guard)
-{
-    struct text between = PHRASE(" and {} and ", guard), all = PHRASE(" and {} and ", guards);
-    const bool has = strstr(text_c(&all), text_c(&between)) != NULL;
-    text_free(&between);
-    text_free(&all);
-    return has;
-}
+/* The places whose guards the line has. */
+struct guards {
+    uint32_t n;
+    struct guard {
+        const struct result_entry *entry;
+        bool only_usual; /* it rules out every new value of that place, and not just this one */
+    } guard[ALTERNATIVES_MAX];
+    struct text text;
+};
 
-static bool guards_rule_out(const struct model_plan *p, struct result_judge *j, const struct other_ending *ending,
-                            const struct text *guards)
+static bool guards_rule_out(const struct guards *guards, const struct other_ending *ending)
 {
-    for (uint32_t left = ending->is.unusual; left != 0; left &= left - 1) {
-        const struct result_entry *e = &ending->listed[lowest_bit(left)];
-        if (has_guard(guards, guard_of(p, j, e, true)) || has_guard(guards, guard_of(p, j, e, false)))
-            return true;
-    }
+    for (uint32_t left = ending->is.unusual; left != 0; left &= left - 1)
+        for (const struct guard *guard = guards->guard; guard < guards->guard + guards->n; guard++) {
+            struct result_entry e = ending->listed[lowest_bit(left)];
+            e.value = guard->only_usual ? guard->entry->value : e.value;
+            if (result_entry_hash(&e) == result_entry_hash(guard->entry))
+                return true;
+        }
     return false;
 }
 
 /* One guard that is false for the ending is enough. A text says most. */
 static void add_guard(const struct model_plan *p, struct result_judge *j, const struct other_ending *ending,
-                      struct text *guards)
+                      struct guards *guards)
 {
-    uint32_t best = lowest_bit(ending->is.unusual);
+    const struct result_entry *best = &ending->listed[lowest_bit(ending->is.unusual)];
     for (uint32_t left = ending->is.unusual; left != 0; left &= left - 1)
-        if (ending->listed[lowest_bit(left)].value.tag == TAG_TEXT && ending->listed[best].value.tag != TAG_TEXT)
-            best = lowest_bit(left);
-    SAY(guards, "[? and ]{}", guards->n > 0, guard_of(p, j, &ending->listed[best], ending->is.n_listed == 1));
+        if (ending->listed[lowest_bit(left)].value.tag == TAG_TEXT && best->value.tag != TAG_TEXT)
+            best = &ending->listed[lowest_bit(left)];
+    const bool only_usual = names_usual_values(p, j, best, ending->is.n_listed == 1);
+    SAY(&guards->text, "[? and ]{}", guards->n > 0, only_usual ? usual_values(p, j, best) : comparison(p, best, false));
+    guards->guard[guards->n++] = (struct guard){best, only_usual};
 }
 
 static int by_hash(const void *a, const void *b)
@@ -216,9 +217,10 @@ struct text endings_condition(const struct compiled *c, struct result_judge *j, 
                               uint32_t n)
 {
     struct alternatives *all = calloc(1, sizeof *all);
-    struct text guards = {.failed = all == NULL}, listed = {0};
+    struct guards guards = {0};
+    struct text listed = {0};
     if (all == NULL)
-        return guards;
+        return (struct text){.failed = true};
     for (const struct other_ending *ending = endings; ending < endings + n; ending++)
         if (ending_has_line(ending))
             add_alternative(all, *ending);
@@ -226,13 +228,12 @@ struct text endings_condition(const struct compiled *c, struct result_judge *j, 
     qsort(all->ending, all->n, sizeof *all->ending, by_hash); /* so that the order of the search does not show */
     const struct other_ending *end = all->ending + (all->is_full ? 0 : all->n);
     for (const struct other_ending *ending = all->ending; ending < end; ending++)
-        if (!ending->is.is_accepted && !guards_rule_out(&c->model, j, ending, &guards))
+        if (!ending->is.is_accepted && !guards_rule_out(&guards, ending))
             add_guard(&c->model, j, ending, &guards);
     for (const struct other_ending *ending = all->ending; ending < end; ending++)
-        if (guards_rule_out(&c->model, j, ending, &guards))
+        if (guards_rule_out(&guards, ending))
             SAY(&listed, " or [?({})|{}]", ending->is.n_listed > 1, ending_condition(&c->model, ending),
                 ending_condition(&c->model, ending));
     free(all);
-    const bool has_several_guards = strstr(text_c(&guards), " and ") != NULL;
-    return PHRASE("[?({})|{}]{}", has_several_guards, &guards, guards, listed);
+    return PHRASE("[?({})|{}]{}", guards.n > 1, &guards.text, guards.text, listed);
 }

@@ -22,6 +22,8 @@ bool pattern_is_next(struct compile *c);
 void take_pattern(struct compile *c, struct expectation *e);
 void take_no_leader(struct compile *c, struct expectation *e);
 struct times take_times(struct compile *c); /* [`at most` | `at least`] `once`, or N `times` */
+/* The word `effect` of the next such step in the file, in any case; NULL: there is none. Begin with NULL. */
+const struct token *next_effect_step(const struct compile *c, const struct token *after);
 void check_effect(struct compile *c, const struct token *at, const char *name, enum diag_level level);
 
 /* event.c */

@@ -17,18 +17,23 @@
 
 #define EFFECTS_NAMED 64 /* of which the nearest is looked for */
 
+const struct token *next_effect_step(const struct compile *c, const struct token *after)
+{
+    const struct token *tokens = c->s->src.tokens.row;
+    for (const struct token *t = (after == NULL ? tokens : after) + 1; t < tokens + c->s->src.tokens.n; t++)
+        if ((t[-1].kind == T_END || t[-1].kind == T_CLOSE || t[-1].kind == T_COLON) && token_is(t, "effect"))
+            return t;
+    return NULL;
+}
+
 /* Reports a name that no step has in any case: such an effect never happens. */
 void check_effect(struct compile *c, const struct token *at, const char *name, enum diag_level level)
 {
     const char *names[EFFECTS_NAMED] = {0};
-    const struct token *tokens = c->s->src.tokens.row;
     uint32_t n = 0;
     if (c->bad || (level != DIAG_ERROR && c->checks == NULL))
         return;
-    for (const struct token *t = tokens + 1; t < tokens + c->s->src.tokens.n; t++) {
-        bool begins_step = t[-1].kind == T_END || t[-1].kind == T_CLOSE || t[-1].kind == T_COLON;
-        if (!begins_step || !token_is(t, "effect"))
-            continue;
+    for (const struct token *t = NULL; (t = next_effect_step(c, t)) != NULL;) {
         if (t[1].kind != T_STRING || strcmp(t[1].text, name) == 0)
             return; /* a param's may be any */
         if (n < EFFECTS_NAMED)

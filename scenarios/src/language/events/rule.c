@@ -59,10 +59,9 @@ static struct pattern take_rule_event(struct compile *c)
 /* Refuses the key at c->t if each step with this side effect has a literal for its key, and none has this one. */
 static void check_effect_key(struct compile *c, const char *effect)
 {
-    const struct token *tokens = c->s->src.tokens.row, *other = NULL;
-    for (const struct token *t = tokens + 1; t < tokens + c->s->src.tokens.n; t++) {
-        const bool begins_step = t[-1].kind == T_END || t[-1].kind == T_CLOSE || t[-1].kind == T_COLON;
-        if (!begins_step || !token_is(t, "effect") || (t[1].kind == T_STRING && strcmp(t[1].text, effect) != 0))
+    const struct token *other = NULL;
+    for (const struct token *t = NULL; (t = next_effect_step(c, t)) != NULL;) {
+        if (t[1].kind == T_STRING && strcmp(t[1].text, effect) != 0)
             continue;
         const bool is_literal = token_is(&t[2], "key") && (t[3].kind == T_STRING || t[3].kind == T_NUMBER) &&
                                 (t[4].kind == T_END || token_is(&t[4], "for"));
