@@ -215,7 +215,7 @@ static struct text result_text(const struct design *d, const struct requirement 
             strcmp(d->c->sim.names->text[subject.owner], r->name) != 0)
             continue;
         if (place.kind == PLACE_ROW_CONTENTS && r->has_mixed_rows) /* the number of rows is right */
-            SAY(&t, "and with the same values in each row, ");
+            SAY(&t, "[?and|{:shown} ends] with the same values in each row, ", t.n > 0, r->name);
         if (place.kind == PLACE_LINKS && r->has_mixed_rows)
             SAY(&t, "with the same links between rows, ");
         if (place.kind == PLACE_ROW || place.kind >= PLACE_COUNT)

@@ -257,13 +257,14 @@ struct answer_words endings_answer(const struct compiled *c, struct result_judge
                                    uint32_t n, bool has_more)
 {
     uint32_t culprit = 0, log = NONE32;
-    bool all_have_lines = !has_more, all_new_have_lines = !has_more;
+    bool all_have_lines = !has_more, all_new_have_lines = !has_more, has_unnamed_rows = false;
     for (const struct other_ending *e = endings; e < endings + n; e++) {
         if (e->is.is_accepted)
             continue;
         culprit = e->is.culprit > culprit ? e->is.culprit : culprit;
         log = log == NONE32 || e->is.log == log ? e->is.log : 0;
         all_have_lines &= ending_has_line(e);
+        has_unnamed_rows |= e->is.has_unnamed_rows;
         all_new_have_lines &= e->is.culprit == 0 || ending_has_line(e);
     }
     if (log != 0)
@@ -276,6 +277,11 @@ struct answer_words endings_answer(const struct compiled *c, struct result_judge
         return (struct answer_words){PHRASE("If it may, add this line. It lists all that such a run has changed:"),
                                      PHRASE("at end: expect {}", condition)};
     text_free(&condition);
+    if (culprit != 0 && has_unnamed_rows && searches_judge_line)
+        return (struct answer_words){
+            .words = PHRASE("If it may, give its rows keys that are the same in every run, as in `{}`. A line can then "
+                            "say how each row ends. One that only counts rows would also accept the wrong one.",
+                            "insert TABLE/[me]")};
     if (culprit != 0)
         return ignore_answer(j, "it may, and that data needs no comparison", culprit - 1);
     return ignore_rule_answer("it may", doubt_rule_name[DOUBT_ENDING]);

@@ -39,6 +39,12 @@ bool place_is_of_handlers(const struct result_judge *j, struct result_place plac
     return j->has_handler_data && j->subjects.of_handlers[subject_of_place(&j->subjects, place)];
 }
 
+bool is_unlike_calm(const struct result_judge *j, const struct result_pair *pair)
+{
+    return result_pair_differs(pair) ||
+           (place_is_of_handlers(j, pair->place) && !same_in_results(pair->a, result_at_start(j, pair->place)));
+}
+
 /* A saved variable may be data, or only a note for the node's own recovery. What only failure handlers write may be a
  * refund, or only a log. So a difference in either is no harm. It is an other ending (endings.c). */
 bool values_match(const struct result_judge *j, const struct result_pair *pair)

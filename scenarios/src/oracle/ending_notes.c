@@ -14,7 +14,7 @@ static bool subject_differs_from_calm(const struct result_judge *j, const struct
 {
     struct result_pair pair;
     for (uint32_t i = 0, k = 0; result_next_pair(result, &j->calm, &i, &k, &pair);)
-        if (result_pair_differs(&pair) && subject_of_place(&j->subjects, pair.place) == subject)
+        if (is_unlike_calm(j, &pair) && subject_of_place(&j->subjects, pair.place) == subject)
             return true;
     return false;
 }
@@ -43,13 +43,13 @@ static struct other_ending summarise(const struct result_judge *j, const struct 
     struct result_pair pair;
     uint32_t different_values = 0;
     for (uint32_t i = 0, k = 0; result_next_pair(result, &j->calm, &i, &k, &pair);)
-        if (result_pair_differs(&pair) && !is_existence_of_rows(pair.place))
+        if (is_unlike_calm(j, &pair) && !is_existence_of_rows(pair.place))
             different_values++;
 
-    struct other_ending ending = {.is.hash = result->hash};
+    struct other_ending ending = {.is = {.hash = result->hash, .is_calm = result->hash == j->calm.hash}};
     uint32_t n_context = 0;
     for (uint32_t i = 0, k = 0; ending.is.n < ENDING_PLACES_MAX && result_next_pair(result, &j->calm, &i, &k, &pair);) {
-        if (result_pair_differs(&pair)) {
+        if (is_unlike_calm(j, &pair)) {
             if (is_existence_of_rows(pair.place) && different_values > 0)
                 continue;
         } else {
@@ -97,7 +97,8 @@ static void add_listing(struct result_judge *j, struct sim *sim, const struct re
         n_ends += (component_of_place(j, end.place) & components) != 0;
     find_places_to_list(j, sim, result, components);
     ending->is.hash = result->forgotten.tables;
-    ending->is.n_listed = j->to_list.n <= LISTED_PLACES_MAX ? j->to_list.n : 0;
+    ending->is.has_unnamed_rows = subject_with_unnamed_rows(j, result, components) != NONE32;
+    ending->is.n_listed = j->to_list.n <= LISTED_PLACES_MAX && !ending->is.has_unnamed_rows ? j->to_list.n : 0;
     for (uint32_t i = 0; i < j->to_list.n; i++) {
         const struct result_entry *entry = &j->to_list.row[i];
         const bool is_job_end = entry->place.kind == PLACE_JOB ||
@@ -153,7 +154,7 @@ static uint64_t components_unlike_calm(const struct result_judge *j, const struc
     struct result_pair pair;
     uint64_t components = 0;
     for (uint32_t i = 0, k = 0; result_next_pair(result, &j->calm, &i, &k, &pair);)
-        components |= result_pair_differs(&pair) ? component_of_place(j, pair.place) : 0;
+        components |= is_unlike_calm(j, &pair) ? component_of_place(j, pair.place) : 0;
     return components;
 }
 
@@ -169,9 +170,10 @@ static bool line_can_accept(const struct result_judge *j, const struct result *r
 
 bool line_accepts_result(struct result_judge *j, struct sim *sim, const struct result *result)
 {
-    if (!line_can_accept(j, result))
+    const uint64_t components = components_unlike_calm(j, result);
+    if (!line_can_accept(j, result) || subject_with_unnamed_rows(j, result, components) != NONE32)
         return false;
-    find_places_to_list(j, sim, result, components_unlike_calm(j, result));
+    find_places_to_list(j, sim, result, components);
     return one_line_lists_all(j, sim) || expectation_lists_all(j, sim);
 }
 
@@ -188,7 +190,7 @@ static void blame_handler_data(const struct result_judge *j, const struct result
     for (uint32_t i = 0, k = 0; result_next_pair(result, &j->calm, &i, &k, &pair);) {
         if (!place_is_of_handlers(j, pair.place))
             work_differs |= result_pair_differs(&pair);
-        else if (result_pair_differs(&pair) && ending->is.culprit == 0)
+        else if (is_unlike_calm(j, &pair) && ending->is.culprit == 0)
             ending->is.culprit = 1 + subject_of_place(&j->subjects, pair.place);
     }
     ending->is.log = work_differs ? 0 : ending->is.culprit;
@@ -204,19 +206,16 @@ void note_other_ending(struct result_judge *j, struct sim *sim, const struct res
     note_ending(j, &ending);
 }
 
-/* No line lists what a node has saved. So a value that no serial run saves has a question of its own. */
-static void note_unusual_saves(struct result_judge *j, struct sim *sim, const struct result *result)
+/* No line lists what a node has saved. So each such value that a line would have to list is a question of its own. */
+static void note_saves(struct result_judge *j, struct sim *sim, const struct result *result, uint64_t components)
 {
     struct result_pair pair;
     for (uint32_t i = 0, k = 0; result_next_pair(result, &j->calm, &i, &k, &pair);) {
-        if (pair.place.kind != PLACE_SAVED || !result_pair_differs(&pair) || requirement_covers(j, sim, &pair))
+        if (pair.place.kind != PLACE_SAVED || requirement_covers(j, sim, &pair))
             continue;
-        bool exists = true, is_usual = false;
-        for (uint32_t number = 0; exists && !is_usual; number++)
-            is_usual = same_in_results(result_usual_value(j, pair.place, number, &exists), pair.a) && exists;
-        if (is_usual)
+        if (!result_pair_differs(&pair) && !(component_of_place(j, pair.place) & components))
             continue;
-        struct other_ending ending = summarise(j, result, SHOW_DIFFERENCES);
+        struct other_ending ending = summarise(j, result, SHOW_ALL_CHANGES);
         ending.is.culprit = 1 + subject_of_place(&j->subjects, pair.place);
         note_ending(j, &ending);
     }
@@ -226,14 +225,13 @@ bool accept_ending(struct result_judge *j, struct sim *sim, const struct result 
 {
     if (found.kind == LISTED_BY_LINE) {
         note_listed(j, sim, result, found.components);
-        note_unusual_saves(j, sim, result);
+        note_saves(j, sim, result, found.components);
     }
     if (found.kind != MERELY_NEW)
         return found.kind == LISTED_BY_LINE;
     struct other_ending ending = summarise(j, result, SHOW_ALL_CHANGES);
     add_listing(j, sim, result, found.components, &ending);
     ending.is.culprit = 1 + found.new_subject;
-    ending.is.is_calm = result->hash == j->calm.hash;
     note_ending(j, &ending);
     return true;
 }

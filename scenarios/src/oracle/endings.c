@@ -140,9 +140,19 @@ static bool search_for_match(struct result_judge *j, const struct comparison *co
     return j->effort == EFFORT_SAMPLES && effort_is_low(j);
 }
 
+/* A conflict reaches a handler without any fault. Nothing has judged what that handler wrote. */
+static bool calm_is_a_reference(const struct result_judge *j)
+{
+    struct result_pair pair;
+    for (uint32_t i = 0, k = 0; j->has_handler_data && result_next_pair(&j->calm, &j->at_start, &i, &k, &pair);)
+        if (result_pair_differs(&pair) && place_is_of_handlers(j, pair.place))
+            return j->looks_for_endings == ENDINGS_OF_WORK;
+    return true;
+}
+
 static bool search_fault_free_runs(struct result_judge *j, const struct comparison *comparison)
 {
-    if (matches(j, comparison, &j->calm))
+    if (calm_is_a_reference(j) && matches(j, comparison, &j->calm))
         return true;
     const struct start_set once = fault_free_starts(j, comparison, false);
     const struct start_set with_restarts = fault_free_starts(j, comparison, true);
@@ -159,7 +169,7 @@ bool result_has_new_value(struct result_judge *j, const struct result *result)
 {
     struct result_pair pair;
     for (uint32_t i = 0, k = 0; result_next_pair(result, &j->calm, &i, &k, &pair);)
-        if (result_pair_differs(&pair) && value_is_new(j, pair.place, pair.a))
+        if (is_unlike_calm(j, &pair) && value_is_new(j, pair.place, pair.a))
             return true;
     return false;
 }

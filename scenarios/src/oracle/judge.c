@@ -152,10 +152,7 @@ static void find_step_kinds(struct result_judge *j)
 
 static const struct references *references_of_all_workers(struct result_judge *j)
 {
-    ASSERT(j->scope.workers <= RESULT_WORKERS_MAX);
-    struct start_set all = {.n = (uint8_t)j->scope.workers};
-    for (uint8_t i = 0; i < all.n; i++)
-        all.start[i].worker = i;
+    const struct start_set all = one_start_each(j);
     return references_of(j, &all, SERIAL_WHOLE);
 }
 

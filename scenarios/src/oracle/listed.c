@@ -273,6 +273,75 @@ void find_places_to_list(struct result_judge *j, struct sim *sim, const struct r
     add_differences(j, result, &j->at_start, components);
 }
 
+/* --- what counts leave open --------------------------------------------------------------------------------------- */
+
+/* A queue has no PLACE_ROWS, so its fullest column tells. */
+static int64_t rows_of_table(const struct result *result, uint16_t table)
+{
+    int64_t rows = result_value(result, (struct result_place){.kind = PLACE_ROWS, .index = table}).v, in_column = 0;
+    uint16_t column = NONE16;
+    for (const struct result_entry *entry = result->entry; entry < result->entry + result->n; entry++) {
+        if (entry->place.kind != PLACE_COUNT || entry->place.index != table)
+            continue;
+        in_column = entry->value.v + (entry->place.column == column ? in_column : 0);
+        column = entry->place.column;
+        rows = in_column > rows ? in_column : rows;
+    }
+    return rows;
+}
+
+/* Whether its rows differ in two ways: by two columns, or by one column and the keys that the file lists. */
+static bool rows_can_be_mixed_up(const struct model_plan *plan, const struct result *result, uint16_t table)
+{
+    const int64_t rows = rows_of_table(result, table);
+    uint32_t ways = plan->rows[plan->tables[table].first_row].listed;
+    uint16_t column = NONE16;
+    for (const struct result_entry *entry = result->entry; entry < result->entry + result->n; entry++) {
+        if (entry->place.kind != PLACE_COUNT || entry->place.index != table || entry->value.v == rows)
+            continue;
+        ways += entry->place.column != column;
+        column = entry->place.column;
+    }
+    return ways > 1;
+}
+
+/* Whether some place refers to one of several values of this generator. */
+static bool links_can_be_mixed_up(const struct subjects *subjects, const struct result *result, struct source generator)
+{
+    uint32_t last = NONE32, n_subjects = 0;
+    int64_t n_values = 0;
+    bool has_reference = false;
+    for (const struct result_entry *entry = result->entry; entry < result->entry + result->n; entry++) {
+        const struct result_place place = entry->place;
+        const uint32_t subject = subject_of_place(subjects, place);
+        const struct source source = subjects->source[subject];
+        if (place_is_hash(place) || source.kind != SOURCE_GENERATED || source.detail != generator.detail)
+            continue;
+        n_values += place_counts(place) ? entry->value.v : 1;
+        n_subjects += subject != last;
+        has_reference |= !is_table_subject(subjects, subject);
+        last = subject;
+    }
+    return generator.kind == SOURCE_GENERATED && has_reference && n_subjects > 1 && n_values > n_subjects;
+}
+
+/* A hash that the calm run has too is compared with that one (result_next_pair()). */
+uint32_t subject_with_unnamed_rows(const struct result_judge *j, const struct result *result, uint64_t components)
+{
+    const struct subjects *subjects = &j->subjects;
+    for (const struct result_entry *entry = result->entry; entry < result->entry + result->n; entry++) {
+        const struct result_place place = entry->place;
+        if (!place_is_hash(place) || !(component_of_place(j, place) & components) ||
+            result_value(&j->calm, place).tag != TAG_NONE)
+            continue;
+        const uint32_t subject = subject_of_place(subjects, place);
+        if (place.kind == PLACE_LINKS ? links_can_be_mixed_up(subjects, result, subjects->source[subject])
+                                      : rows_can_be_mixed_up(subjects->p, result, place.index))
+            return subject;
+    }
+    return NONE32;
+}
+
 /* --- the lines of the file ---------------------------------------------------------------------------------------- */
 
 bool some_line_lists(struct result_judge *j, struct sim *sim, const struct result *result, struct result_place place)

@@ -30,11 +30,6 @@
 
 /* --- the values that the serial runs pass through ----------------------------------------------------------------- */
 
-static bool is_same_place(struct result_place a, struct result_place b)
-{
-    return a.kind == b.kind && a.index == b.index && a.column == b.column && a.tag == b.tag && a.key == b.key;
-}
-
 static void add_usual_value(struct result_judge *j, struct result_entry entry)
 {
     uint32_t values = 0;
@@ -61,9 +56,7 @@ static void find_usual_values(struct result_judge *j)
 {
     if (j->usual_values != VALUES_UNKNOWN)
         return;
-    struct references all = {.starts.n = (uint8_t)j->scope.workers};
-    for (uint8_t i = 0; i < all.starts.n; i++)
-        all.starts.start[i].worker = i;
+    struct references all = {.starts = one_start_each(j)};
     const uint64_t hidden = j->subjects.hidden;
     j->subjects.hidden = 0;
     j->usual_values = VALUES_WANTED;
@@ -299,7 +292,10 @@ struct classified classify_ending(struct result_judge *j, struct sim *sim, const
     if (j->subjects.p->n_own_lines + j->c->n_expectations == 0)
         return found;
     find_places_to_list(j, sim, result, found.components);
-    if (one_line_lists_all(j, sim) || (found.kind == MERELY_NEW && expectation_lists_all(j, sim)))
-        found.kind = LISTED_BY_LINE;
+    if (!one_line_lists_all(j, sim) && !(found.kind == MERELY_NEW && expectation_lists_all(j, sim)))
+        return found;
+    const uint32_t unnamed = subject_with_unnamed_rows(j, result, found.components);
+    found.kind = unnamed == NONE32 ? LISTED_BY_LINE : MERELY_NEW;
+    found.new_subject = astray == 0 && unnamed != NONE32 ? unnamed : found.new_subject;
     return found;
 }

@@ -136,8 +136,7 @@ bool step_can_write(const struct model_plan *plan, uint32_t pc, uint32_t subject
     const bool key_is_me = key_expr[0].code == EX_ME && key_expr[1].code == EX_END;
     if (!key_is_me)
         return true;
-    /* The name of a register is "STORE/KEY". */
-    const char *key = names[plan->registers[subject].name] + strlen(names[plan->stores[step->store].name]) + 1;
+    const char *key = register_key(plan, subject);
     for (uint32_t client = 0; client < plan->n_clients; client++) {
         const name_id me = value_of_me(plan, process_of_client(plan, client));
         if (program_has_step(plan, client, pc) && strcmp(key, names[me]) == 0)

@@ -16,13 +16,21 @@
 
 #define LOW_BUDGET 1000 /* in place of FULL_BUDGET, with EFFORT_LOW (scenarios/src/runner/result.h) */
 
+struct start_set one_start_each(const struct result_judge *j)
+{
+    ASSERT(j->scope.workers <= RESULT_WORKERS_MAX);
+    struct start_set all = {.n = (uint8_t)j->scope.workers};
+    for (uint8_t i = 0; i < all.n; i++)
+        all.start[i].worker = i;
+    return all;
+}
+
 /* Whether the orders are too many even if only one worker has stopped. Samples crash all of them, again and again, and
  * each new set of starts would then use up the whole budget for nothing. */
 static bool one_crash_exceeds_budget(struct result_judge *j)
 {
-    struct references pilot = {.starts.n = (uint8_t)j->scope.workers};
-    for (uint8_t i = 0; i < pilot.starts.n; i++)
-        pilot.starts.start[i] = (struct start){.worker = i, .optional = i == 0, .stops = i == 0};
+    struct references pilot = {.starts = one_start_each(j)};
+    pilot.starts.start[0].optional = pilot.starts.start[0].stops = true;
     const uint64_t hidden = j->subjects.hidden;
     j->subjects.hidden = 0;
     enumerate_references(j, &pilot, SERIAL_WHOLE, FULL_BUDGET);

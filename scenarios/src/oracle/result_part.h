@@ -124,9 +124,10 @@ struct subjects {
     const struct model_plan *p;
     const struct flow *flow;
     uint32_t columns, tables, queues, saved, effects, n; /* the first subject of each kind; registers begin at 0 */
-    struct source *source; /* by subject: of its values; for a table or side effect, of its keys */
-    struct link *links;    /* scratch space for links.c; NULL: no subject has generated values or copies */
-    uint32_t *copy_of;     /* by subject: 1 + the first of the places that get the same time or token; 0: none */
+    struct source *source;   /* by subject: of its values; for a table or side effect, of its keys */
+    struct link *links;      /* scratch space for links.c; NULL: no subject has generated values or copies */
+    uint32_t *copy_of;       /* by subject: 1 + the first of the places that get the same time or token; 0: none */
+    uint8_t *has_named_copy; /* by cell: steps name it and such a copy. Other cells have copies only under their key */
     bool orders_uniques; /* as in struct flow, which cannot tell the keys of a store or the fields of a message apart */
     uint64_t keeps_expired; /* the tables whose expired rows are part of results */
     uint8_t *entries;       /* by `my.` variable: how many it stands for, if it is the first of an indexed one */
@@ -211,6 +212,7 @@ struct link {
 void summarise_links(struct link *links, uint32_t n, struct result *result,
                      void (*add)(struct result *result, struct result_place place, struct value value));
 
+bool is_same_place(struct result_place a, struct result_place b);
 uint32_t result_capacity(const struct subjects *x);
 void result_read(const struct subjects *x, struct sim *s, struct result *out);
 struct observer;
@@ -313,6 +315,8 @@ struct start_set {
     } start[STARTS_MAX];
 };
 
+struct start_set one_start_each(const struct result_judge *j);
+
 static inline bool worker_starts_again(const struct start_set *starts, uint32_t i)
 {
     return i + 1 < starts->n && starts->start[i + 1].worker == starts->start[i].worker;
@@ -376,6 +380,8 @@ bool is_fault_free_ending(struct result_judge *j, struct sim *s, const struct re
 /* Whether pair->a only repeats a side effect, and the file allows that (differences.c). */
 bool is_accepted_repeat(const struct result_judge *j, const struct result_pair *pair);
 bool place_is_of_handlers(const struct result_judge *j, struct result_place place); /* only they write it */
+/* pair->b is of the calm run. What a handler has written counts even if that run has it too. */
+bool is_unlike_calm(const struct result_judge *j, const struct result_pair *pair);
 
 /* --- new_endings.c, listed.c --- */
 
@@ -391,6 +397,9 @@ bool cell_is_at(const struct model_plan *p, struct sim *s, uint16_t cell, struct
 void find_true_parts(struct result_judge *j, struct sim *s, const struct own_line *line);
 /* Fills j->to_list for these components of r, which is the result of s. The new ends of jobs come first. */
 void find_places_to_list(struct result_judge *j, struct sim *s, const struct result *r, uint64_t components);
+/* A line can only count rows whose keys vary. "One is cancelled, one is paid, and there is one refund" does not say
+ * which order has the refund. Returns a subject of these components for which that matters, or NONE32. */
+uint32_t subject_with_unnamed_rows(const struct result_judge *j, const struct result *r, uint64_t components);
 bool listing_has_change(const struct result_judge *j);          /* among j->to_list */
 bool one_line_lists_all(struct result_judge *j, struct sim *s); /* of j->to_list */
 /* The same for a line about the file's own run. Such a line may describe harm, so it only answers a question. */

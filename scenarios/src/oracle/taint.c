@@ -420,12 +420,6 @@ static uint32_t copied_variable(const struct subjects *subjects, const struct in
     return (op[0].code == EX_VAR || op[0].code == EX_VAR_TOKEN) && op[1].code == EX_END ? 1U + op->arg : 0;
 }
 
-static const char *key_of_register(const struct model_plan *plan, uint32_t reg)
-{
-    const char *const *names = plan->sim->names->text;
-    return names[plan->registers[reg].name] + strlen(names[plan->stores[plan->registers[reg].store].name]);
-}
-
 /* The times of several keys can be equal by chance. So a computed key is only paired with the same key of another
  * store, and values.c does the same for rows. */
 static bool may_be_paired(const struct subjects *subjects, const struct instr *step[2], const uint32_t subject[2])
@@ -437,8 +431,31 @@ static bool may_be_paired(const struct subjects *subjects, const struct instr *s
     }
     if (subject[0] == subject[1] || !is_computed)
         return subject[0] != subject[1];
-    return are_registers &&
-           strcmp(key_of_register(subjects->p, subject[0]), key_of_register(subjects->p, subject[1])) == 0;
+    return are_registers && strcmp(register_key(subjects->p, subject[0]), register_key(subjects->p, subject[1])) == 0;
+}
+
+static bool names_its_place(const struct instr *step)
+{
+    return step->name_expr == NONE32 && (step_is(step, ON_REGISTER) || step->row != NONE16);
+}
+
+static void note_named_copy(struct subjects *subjects, const struct instr *step, uint32_t subject)
+{
+    if (is_column_subject(subjects, subject))
+        subjects->has_named_copy[cell_at(subjects->p, step->row,
+                                         subject - subject_of_column(subjects, step->table, 0))] = true;
+}
+
+static void pair_copies(struct subjects *subjects, const struct instr *step[2], const uint32_t subject[2])
+{
+    const bool are_named = names_its_place(step[0]) && names_its_place(step[1]);
+    if (!may_be_paired(subjects, step, subject) && !(are_named && step[0]->row != step[1]->row))
+        return;
+    if (subjects->copy_of[subject[0]] == 0)
+        subjects->copy_of[subject[0]] = 1 + subject[0];
+    subjects->copy_of[subject[1]] = subjects->copy_of[subject[0]];
+    for (uint32_t i = 0; are_named && i < 2; i++)
+        note_named_copy(subjects, step[i], subject[i]);
 }
 
 /* Fills `copy_of` for the places that one program gives the same time or token. */
@@ -449,15 +466,10 @@ static void find_copies(struct subjects *subjects, struct ids code)
         for (struct written a = {0}; next_written(subjects, step, &a);) {
             const uint32_t variable = copied_variable(subjects, step, a);
             for (const struct instr *later = step + 1; variable != 0 && later < end; later++)
-                for (struct written b = {0}; next_written(subjects, later, &b);) {
-                    if (copied_variable(subjects, later, b) != variable ||
-                        !may_be_paired(subjects, (const struct instr *[]){step, later},
-                                       (uint32_t[]){a.subject, b.subject}))
-                        continue;
-                    if (subjects->copy_of[a.subject] == 0)
-                        subjects->copy_of[a.subject] = 1 + a.subject;
-                    subjects->copy_of[b.subject] = subjects->copy_of[a.subject];
-                }
+                for (struct written b = {0}; next_written(subjects, later, &b);)
+                    if (copied_variable(subjects, later, b) == variable)
+                        pair_copies(subjects, (const struct instr *[]){step, later},
+                                    (uint32_t[]){a.subject, b.subject});
         }
 }
 
@@ -502,6 +514,7 @@ void leave_out_varying(struct arena *arena, struct subjects *subjects)
     t.is_counter = arena_alloc(arena, subjects->n + 1);
     t.var = arena_alloc(arena, (plan->n_vars + plan->n_shared + 1) * sizeof *t.var);
     subjects->copy_of = arena_alloc(arena, (subjects->n + 1) * sizeof *subjects->copy_of);
+    subjects->has_named_copy = arena_alloc(arena, plan->n_cells + 1);
     if (arena->failed)
         return;
     find_sources(&t);

@@ -39,6 +39,8 @@ static int place_order(const struct result_place *a, const struct result_place *
     return (a->key > b->key) - (a->key < b->key);
 }
 
+bool is_same_place(struct result_place a, struct result_place b) { return place_order(&a, &b) == 0; }
+
 bool entry_is_higher(const struct result_entry *a, const struct result_entry *b)
 {
     const int order = place_order(&a->place, &b->place);
@@ -216,7 +218,7 @@ static void read_cells(struct reading *r, struct found_row row, struct table_has
         if (keys_vary || subjects->links != NULL)
             of_values += cell_hash(column, value);
         struct value linked = exact;
-        if (subjects->copy_of[subject] != 0 && table->rows > 1) /* a copy is only sought in rows with the same key */
+        if (subjects->copy_of[subject] != 0 && table->rows > 1 && !subjects->has_named_copy[cell])
             linked.v = (int64_t)hash_step((uint64_t)exact.v, keys_vary ? row.number : cell_hash(0, row.key));
         add_link(r, subject, linked,
                  (struct link){.place = place_of(PLACE_LINKS, index, column, none), .row = row.number});
@@ -272,7 +274,7 @@ static void read_table(struct reading *r, uint32_t index)
     struct table_hashes hashes = {0};
     for (uint32_t row = table->first_row; row < (uint32_t)table->first_row + table->rows; row++)
         read_row(r, row, &hashes);
-    if (table->kind == TABLE_PLAIN && hashes.of_values != 0)
+    if (hashes.of_values != 0)
         put(r->result, place_of(PLACE_ROW_CONTENTS, index, 0, (struct value){(int64_t)hashes.of_values, TAG_INT}),
             (struct value){(int64_t)hashes.of_rows, TAG_INT});
 }

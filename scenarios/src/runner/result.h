@@ -254,12 +254,13 @@ const uint8_t *find_services(struct arena *arena, const struct model_plan *p);
 struct other_ending {
     struct ending_facts {
         uint64_t hash;
-        uint32_t n, n_listed; /* n_listed 0: no line can list it */
-        uint32_t unusual;     /* a bit for each listed entry with a new value */
-        uint32_t culprit;     /* 1 + the subject of a new value, if `ignore rule same-ending` does not accept it */
-        uint32_t log;         /* the same, if only failure handlers write that subject, and all else is as usual */
-        bool is_calm;         /* the workers end like this if they run at the same time, without faults */
-        bool is_accepted;     /* nobody is asked about it, but a line that is offered must not rule it out */
+        uint32_t n, n_listed;  /* n_listed 0: no line can list it */
+        uint32_t unusual;      /* a bit for each listed entry with a new value */
+        uint32_t culprit;      /* 1 + the subject of a new value, if `ignore rule same-ending` does not accept it */
+        uint32_t log;          /* the same, if only failure handlers write that subject, and all else is as usual */
+        bool is_calm;          /* the workers end like this if they run at the same time, without faults */
+        bool has_unnamed_rows; /* no line can list it, because it could only count its rows */
+        bool is_accepted;      /* nobody is asked about it, but a line that is offered must not rule it out */
     } is;
     struct result_entry entry[ENDING_PLACES_MAX];  /* what a question shows */
     struct result_entry listed[LISTED_PLACES_MAX]; /* what a line must list (scenarios/src/oracle/listed.c) */
