@@ -18,6 +18,7 @@
  * What must stay true:
  *  1. `for none` makes a step no lock's work, and `for LOCK` makes it that lock's.
  *  2. A step that no trial run has reached is the work of all locks that its thread has not given back.
+ *  3. If a trial met its limit of events, a change that it has not reached needs the locks that its thread depends on.
  */
 #include "model/program/graph.h"
 #include "model/tables/row_data.h"
@@ -122,6 +123,7 @@ static void find_families(struct result_judge *j)
 /* By instruction, with a bit for each lock. */
 struct sighting {
     uint64_t with, without; /* its node had the lock there; it had no lock of that family */
+    uint64_t cut_short;     /* a trial might still have come to this change */
     bool with_several;
 };
 
@@ -142,6 +144,9 @@ static void watch_trial(struct result_judge *j, uint32_t workers, uint64_t wante
         for (uint64_t left = has; left != 0; left &= left - 1)
             here->with_several |= (left & (left - 1) & j->lock_work.family[lowest_bit(left)]) != 0;
     }
+    for (uint32_t pc = 0; plain->events >= limit.events && pc < j->c->model.n_code; pc++)
+        if (j->as_work[pc].kinds & WORK_CHANGE && !j->subjects.after_failure[pc])
+            seen[pc].cut_short |= wanted;
 }
 
 static bool has_program_of_earlier_worker(const struct result_judge *j, uint16_t process)
@@ -179,7 +184,8 @@ static void find_needs(struct result_judge *j, uint32_t client, const struct sig
         if (as_work->kinds == 0)
             continue;
         const uint64_t named = step->for_lock == NONE16 ? 0 : UINT64_C(1) << step->for_lock;
-        const uint64_t always_with = with_families(&j->lock_work, seen[pc].with) & ~seen[pc].without;
+        const uint64_t with = seen[pc].with != 0 ? seen[pc].with : seen[pc].cut_short & known;
+        const uint64_t always_with = with_families(&j->lock_work, with) & ~seen[pc].without;
         uint64_t unseen = own & ~always_with & ~seen[pc].without;
         if (j->subjects.after_failure[pc]) /* a row that was lost cannot be given back */
             unseen &= (UINT64_C(1) << p->n_locks) - 1;
