@@ -18,7 +18,7 @@ from order_designs import WITH_PROTOCOL, race_without_lock, slow_worker
 UNITS = {"ns": 1, "us": 10**3, "ms": 10**6, "s": 10**9, "m": 60 * 10**9, "h": 3600 * 10**9}
 LENGTH = r"(?:[\d.]+(?:ns|us|ms|s|m|h))+"
 WINDOW = rf"({LENGTH})(?: later| apart| late)?(?:\. [^()]*?)? \(([^()]*(?:enough|under|most)[^()]*)\)"
-RESULTS = {"right-result": "harm", "whole-work": "half-done"}
+RESULTS = {"right-result": "harm", "never-stuck": "harm", "only-holder-works": "harm", "whole-work": "half-done"}
 
 
 def ns_of(length):

@@ -115,7 +115,7 @@ for seed in range(SEED, SEED + COUNT):
         answer = ask("fuzz", racing, "--find", "no-stale-write", "-n", "500", "-j", "1", "--seed", str(seed))[0]
         # No design handles a timeout, so some leave their work undone, or a leader that never resigns. The search shows
         # such harm only after it has used its whole budget for the rule that --find names.
-        has_other_harm = answer.get("finding", {}).get("invariant") == "right-result"
+        has_other_harm = answer.get("finding", {}).get("invariant") in ("right-result", "only-holder-works")
         expect(answer.get("end") == "nothing found" or has_other_harm,
                f"seed {seed}: no pause or delay gets past the token",
                answer.get("finding", {}).get("scenario", answer))

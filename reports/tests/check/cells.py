@@ -11,6 +11,7 @@ from typing import Any
 
 LENGTH = re.compile(r"((?: for| by| after| jumps) [+-]?)[0-9][0-9.a-z]*")
 BESIDE_NS = 1000000
+OF_THE_END = ("right-result", "whole-work", "never-stuck", "only-holder-works")
 EXCUSABLE = ("no-stale-write", "no-lost-update", "owner-completes", "final-stays-final", "token-order")
 
 
@@ -35,8 +36,8 @@ def breaks(file: str, case: str, faults: list[str], cell: Any) -> bool | None:
     only = [word for line in faults for word in ("--only", line)]
     run = output("run", file, "--warnings", "--case", case, *only)["cases"][0]
     broken = any(violation["invariant"] == cell["rule"] for violation in run["violations"])
-    if cell["rule"] in ("right-result", "whole-work") and not broken:  # it is a violation only if the case names it
-        noted = is_wrong(run) if cell["rule"] == "right-result" else has_note(run, "half done")
+    if cell["rule"] in OF_THE_END and not broken:  # it is a violation only if the case names it
+        noted = has_note(run, "half done") if cell["rule"] == "whole-work" else is_wrong(run)
         return noted or (False if run["verdict"] == "holds" else None)
     if cell["result"] == "two-holders":
         return broken and (None if cell["rule"] in EXCUSABLE and not is_excused(run) else True)
