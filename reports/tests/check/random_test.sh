@@ -25,6 +25,6 @@ if awk '$2 < 5 || $4 < 20 { exit 1 }' err; then good; else bad "too few"; fi
 name="a write or side effect that goes missing under a fault is noticed, or was named as unjudged"
 if python3 -B "$tree/reports/tests/check/random_unjudged.py" "$fencepost" 1 $((2 * designs)) >out 2>err; then good; else bad "it stopped"; fi
 prints_nothing
-name="some were noticed, and some named"
-if awk '$2 < 10 || $4 < 10 { exit 1 }' err; then good; else bad "too few"; fi
+name="some were noticed, some named, and some shown in an ending"
+if awk '$2 < 10 || $4 < 10 || $6 < 5 { exit 1 }' err; then good; else bad "too few"; fi
 conclude

@@ -1,7 +1,8 @@
 # SPDX-License-Identifier: MIT
 """random_unjudged.py FENCEPOST FIRST_SEED DESIGNS: takes one write or side effect out of a SAFE design, but only in its
 runs with a fault. `check` must notice that, or its answer for the design must have named that step as unjudged.
-The line that the answer advises must judge the step, and the `ignore` line must waive it. Prints what is wrong.
+The line that the answer advises must judge the step, and the `ignore` line must waive it. A step of a handler may
+instead be shown in the question about an ending, and the offered line must then answer that. Prints what is wrong.
 """
 import random
 from pathlib import Path
@@ -59,6 +60,11 @@ def names(found: Any, step: Step) -> bool:
     return any("does it matter" in q["text"] and step.name in q["text"] for q in found["questions"])
 
 
+def question_about_ending(found: Any, step: Step) -> Any:
+    name = step.name.split(".")[0]
+    return next((q for q in found["questions"] if "may a run end with" in q["text"] and name in q["text"]), None)
+
+
 def notices(found: Any, step: Step) -> bool:
     """A one-off request whose `if` skips its last change has given up, as with `require`. The answer must say so."""
     is_named = any("be skipped" in q["text"] and step.name in q["text"] for q in found["questions"])
@@ -90,6 +96,12 @@ def try_design(seed: int, counts: dict[str, int]) -> None:
             try_advice(seed, design(shape, steps, requirements), step)
             if condition == step.strong:
                 print(f"seed {seed}: {step.name} is called unjudged, although `{condition}` judges it")
+        elif shape == "handler" and (question := question_about_ending(whole, step)):
+            counts["shown"] += 1
+            line = question["accept"]["line"]
+            accepted = answer(design(shape, steps, [*requirements, line]))
+            if question_about_ending(accepted, step) or accepted["result"] == "harm":
+                print(f"seed {seed}: `{line}` does not accept the ending with {step.name}")
         elif notices(answer(design(shape, steps, requirements, step)), step):
             counts["noticed"] += 1
         else:
@@ -97,4 +109,4 @@ def try_design(seed: int, counts: dict[str, int]) -> None:
 
 
 if __name__ == "__main__":
-    try_seeds(try_design, "noticed", "named")
+    try_seeds(try_design, "noticed", "named", "shown")

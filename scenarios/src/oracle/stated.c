@@ -30,6 +30,7 @@
 #include "model/queries/own_rule.h"
 #include "model/queries/scan.h"
 #include "scenarios/src/oracle/result_part.h"
+#include "scenarios/src/oracle/subjects_part.h"
 
 /* `always: expect CONDITION`, and `always: expect effect NAME at most ...`. */
 static bool is_always_condition(const struct expectation *expectation)
@@ -207,6 +208,17 @@ static bool has_alternatives(const struct model_plan *plan, const struct own_lin
     return line->when == OWN_END && plan->exprs[line->expr + ops_of(plan, line->expr).n - 1].code == EX_OR;
 }
 
+/* A line that lists such a column counts the table's rows, and so must list their number too. */
+static bool has_compared_handler_column(const struct subjects *subjects, uint32_t subject)
+{
+    for (uint32_t column = subjects->columns; is_table_subject(subjects, subject) && column < subjects->tables;
+         column++)
+        if (subjects->tables + table_of_subject(subjects, column) == subject && subjects->of_handlers[column] &&
+            subjects->left_out[column] == LEFT_IN)
+            return true;
+    return false;
+}
+
 void leave_out_stated_handler_data(struct result_judge *j)
 {
     struct subjects *subjects = &j->subjects;
@@ -216,7 +228,7 @@ void leave_out_stated_handler_data(struct result_judge *j)
             mark_line(subjects, line, TRAIT_MARKED);
     for (uint32_t subject = 0; subject < subjects->n; subject++) {
         const bool is_judged = (subjects->traits[subject] & (TRAIT_STATED | TRAIT_MARKED)) == TRAIT_STATED;
-        if (subjects->of_handlers[subject] && is_judged)
+        if (subjects->of_handlers[subject] && is_judged && !has_compared_handler_column(subjects, subject))
             subjects->left_out[subject] = LEFT_AFTER_FAILURE;
         else
             j->has_handler_data |= subjects->of_handlers[subject];
