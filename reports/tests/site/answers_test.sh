@@ -191,7 +191,7 @@ for key in "$lessons"/*.key; do
 done
 check "lesson 15 has no heartbeats, so after several lost messages an old leader never steps down" 1 \
     fuzz -j 1 -n 30000 --steps 1 --case yours 15-*.fence
-says 'violates right-result'
+says 'violates only-holder-works'
 
 check "explain does not print a fix that the grader would fail" 0 explain --case yours "$lessons"/02-*.fence
 says 'changing only line 31'
