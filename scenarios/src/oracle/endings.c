@@ -140,7 +140,7 @@ static bool search_for_match(struct result_judge *j, const struct comparison *co
     return j->effort == EFFORT_SAMPLES && effort_is_low(j);
 }
 
-/* A conflict reaches a handler without any fault. Nothing has judged what that handler wrote. */
+/* A conflict can reach a handler without any fault, and nothing has judged what that handler wrote. */
 static bool calm_is_a_reference(const struct result_judge *j)
 {
     struct result_pair pair;

@@ -120,14 +120,18 @@ struct source {
 };
 static inline bool source_varies(struct source source) { return source.kind >= SOURCE_STAMP; }
 
+enum : uint32_t { GROUP_OF_KEYS = NONE32 };
+
 struct subjects {
     const struct model_plan *p;
     const struct flow *flow;
     uint32_t columns, tables, queues, saved, effects, n; /* the first subject of each kind; registers begin at 0 */
-    struct source *source;   /* by subject: of its values; for a table or side effect, of its keys */
-    struct link *links;      /* scratch space for links.c; NULL: no subject has generated values or copies */
-    uint32_t *copy_of;       /* by subject: 1 + the first of the places that get the same time or token; 0: none */
-    uint8_t *has_named_copy; /* by cell: steps name it and such a copy. Other cells have copies only under their key */
+    struct source *source; /* by subject: of its values; for a table or side effect, of its keys */
+    struct link *links;    /* scratch space for links.c; NULL: no subject has generated values or copies */
+    uint32_t *copy_of;     /* by subject: 1 + the first of the places that get the same time or token; 0: none */
+    /* By cell: copies are sought only within one group, because other times can be equal by chance. 0: the cells with
+     * the same key. GROUP_OF_KEYS: the keys of stores, and tables with one row. Else 1 + a cell of the group. */
+    uint32_t *copy_group;
     bool orders_uniques; /* as in struct flow, which cannot tell the keys of a store or the fields of a message apart */
     uint64_t keeps_expired; /* the tables whose expired rows are part of results */
     uint8_t *entries;       /* by `my.` variable: how many it stands for, if it is the first of an indexed one */

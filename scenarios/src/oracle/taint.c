@@ -434,16 +434,39 @@ static bool may_be_paired(const struct subjects *subjects, const struct instr *s
     return are_registers && strcmp(register_key(subjects->p, subject[0]), register_key(subjects->p, subject[1])) == 0;
 }
 
+static bool is_in_many_rows(const struct subjects *subjects, uint32_t subject)
+{
+    return is_column_subject(subjects, subject) && subjects->p->tables[table_of_subject(subjects, subject)].rows > 1;
+}
+
 static bool names_its_place(const struct instr *step)
 {
     return step->name_expr == NONE32 && (step_is(step, ON_REGISTER) || step->row != NONE16);
 }
 
-static void note_named_copy(struct subjects *subjects, const struct instr *step, uint32_t subject)
+/* NONE32 for a key of a store, and for a table with one row: a value there is compared as it is. */
+static uint32_t cell_among_rows(const struct subjects *subjects, const struct instr *step, uint32_t subject)
 {
-    if (is_column_subject(subjects, subject))
-        subjects->has_named_copy[cell_at(subjects->p, step->row,
-                                         subject - subject_of_column(subjects, step->table, 0))] = true;
+    if (!is_in_many_rows(subjects, subject))
+        return NONE32;
+    return cell_at(subjects->p, step->row, subject - subject_of_column(subjects, step->table, 0));
+}
+
+/* Fills `copy_group` for two places that steps name. Rows with the same key need no group. */
+static void group_named_copies(struct subjects *subjects, const struct instr *step[2], const uint32_t subject[2])
+{
+    const struct row_plan *rows = subjects->p->rows;
+    const uint32_t cell[] = {cell_among_rows(subjects, step[0], subject[0]),
+                             cell_among_rows(subjects, step[1], subject[1])};
+    uint32_t group = GROUP_OF_KEYS;
+    if (cell[0] != NONE32 && cell[1] != NONE32) {
+        if (rows[step[0]->row].key == rows[step[1]->row].key && subjects->copy_group[cell[0]] == 0)
+            return;
+        group = subjects->copy_group[cell[0]] != 0 ? subjects->copy_group[cell[0]] : 1 + cell[0];
+    }
+    for (uint32_t i = 0; i < 2; i++)
+        if (cell[i] != NONE32 && subjects->copy_group[cell[i]] != GROUP_OF_KEYS)
+            subjects->copy_group[cell[i]] = group;
 }
 
 static void pair_copies(struct subjects *subjects, const struct instr *step[2], const uint32_t subject[2])
@@ -454,8 +477,8 @@ static void pair_copies(struct subjects *subjects, const struct instr *step[2], 
     if (subjects->copy_of[subject[0]] == 0)
         subjects->copy_of[subject[0]] = 1 + subject[0];
     subjects->copy_of[subject[1]] = subjects->copy_of[subject[0]];
-    for (uint32_t i = 0; are_named && i < 2; i++)
-        note_named_copy(subjects, step[i], subject[i]);
+    if (are_named)
+        group_named_copies(subjects, step, subject);
 }
 
 /* Fills `copy_of` for the places that one program gives the same time or token. */
@@ -473,12 +496,6 @@ static void find_copies(struct subjects *subjects, struct ids code)
         }
 }
 
-/* Two rows with one token may be a duplicate or the work of one grant, and a placeholder cannot tell. */
-static bool is_in_many_rows(const struct subjects *subjects, uint32_t subject)
-{
-    return is_column_subject(subjects, subject) && subjects->p->tables[table_of_subject(subjects, subject)].rows > 1;
-}
-
 /* Keys that get the same token are data, because they can disagree. */
 static bool is_fence(const struct subjects *subjects, uint32_t subject)
 {
@@ -486,6 +503,7 @@ static bool is_fence(const struct subjects *subjects, uint32_t subject)
     return is_read_back(subjects, subject) && !is_copy;
 }
 
+/* Two rows with one token may be a duplicate or the work of one grant, and a placeholder cannot tell. */
 static void note_varying(struct subjects *subjects, uint32_t subject)
 {
     const enum source_kind kind = subjects->source[subject].kind;
@@ -514,7 +532,7 @@ void leave_out_varying(struct arena *arena, struct subjects *subjects)
     t.is_counter = arena_alloc(arena, subjects->n + 1);
     t.var = arena_alloc(arena, (plan->n_vars + plan->n_shared + 1) * sizeof *t.var);
     subjects->copy_of = arena_alloc(arena, (subjects->n + 1) * sizeof *subjects->copy_of);
-    subjects->has_named_copy = arena_alloc(arena, plan->n_cells + 1);
+    subjects->copy_group = arena_alloc(arena, (plan->n_cells + 1) * sizeof *subjects->copy_group);
     if (arena->failed)
         return;
     find_sources(&t);

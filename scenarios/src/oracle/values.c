@@ -218,8 +218,11 @@ static void read_cells(struct reading *r, struct found_row row, struct table_has
         if (keys_vary || subjects->links != NULL)
             of_values += cell_hash(column, value);
         struct value linked = exact;
-        if (subjects->copy_of[subject] != 0 && table->rows > 1 && !subjects->has_named_copy[cell])
-            linked.v = (int64_t)hash_step((uint64_t)exact.v, keys_vary ? row.number : cell_hash(0, row.key));
+        const uint32_t group = subjects->copy_group[cell];
+        if (subjects->copy_of[subject] != 0 && table->rows > 1 && group != GROUP_OF_KEYS) {
+            const uint64_t of_row = keys_vary ? row.number : cell_hash(0, row.key);
+            linked.v = (int64_t)hash_step((uint64_t)exact.v, group != 0 ? hash_mix(group) : of_row);
+        }
         add_link(r, subject, linked,
                  (struct link){.place = place_of(PLACE_LINKS, index, column, none), .row = row.number});
     }
