@@ -31,6 +31,7 @@ struct taint {
     struct source *var;                   /* of all programs, and then the `my.` variables */
     struct source field[FIELD_NAMES_MAX]; /* of messages */
     uint8_t *is_counter;                  /* by subject: a column that counts the grants of a lease */
+    bool *has_unmatched_copy;             /* by subject: it shares a time or token with a place of another key */
     bool grew;
     /* The step that is being analysed, and the first variable of its program. */
     const struct instr *step;
@@ -469,8 +470,47 @@ static void group_named_copies(struct subjects *subjects, const struct instr *st
             subjects->copy_group[cell[i]] = group;
 }
 
-static void pair_copies(struct subjects *subjects, const struct instr *step[2], const uint32_t subject[2])
+/* The expression that computes the key of its place. NONE32: the step names that place in another way. */
+static uint32_t key_of_step(const struct model_plan *plan, const struct instr *step)
 {
+    return step_is(step, ON_ROW) ? plan->statements[step->statement].key : step->name_expr;
+}
+
+/* A table with one row has a place for one value, whichever key that gets. */
+static bool has_one_place(const struct subjects *subjects, const struct instr *step, uint32_t subject)
+{
+    return names_its_place(step) || (is_column_subject(subjects, subject) && !is_in_many_rows(subjects, subject));
+}
+
+/* A row with a generated key is new, so it overwrites no copy. */
+static bool inserts_new_row(const struct subjects *subjects, const struct instr *step)
+{
+    return step->op == OP_INSERT && source_varies(subjects->source[subjects->tables + step->table]);
+}
+
+/* Whether values.c knows which two places should agree. */
+static bool can_match_copies(const struct subjects *subjects, const struct instr *step[2], const uint32_t subject[2])
+{
+    const struct model_plan *plan = subjects->p;
+    if (inserts_new_row(subjects, step[0]) || inserts_new_row(subjects, step[1]))
+        return true;
+    if (has_one_place(subjects, step[0], subject[0]) && has_one_place(subjects, step[1], subject[1]))
+        return true;
+    if (step_is(step[0], ON_ROW) != step_is(step[1], ON_ROW))
+        return false;
+    if (step_is(step[0], ON_ROW) && step[0]->job_var != NONE16)
+        return step[0]->job_var == step[1]->job_var;
+    const uint32_t key = key_of_step(plan, step[0]);
+    return key != NONE32 && same_expr(plan, key, key_of_step(plan, step[1]));
+}
+
+static void pair_copies(struct taint *t, const struct instr *step[2], const uint32_t subject[2])
+{
+    struct subjects *subjects = t->all;
+    if (!can_match_copies(subjects, step, subject)) {
+        t->has_unmatched_copy[subject[0]] = t->has_unmatched_copy[subject[1]] = true;
+        return;
+    }
     const bool are_named = names_its_place(step[0]) && names_its_place(step[1]);
     if (!may_be_paired(subjects, step, subject) && !(are_named && step[0]->row != step[1]->row))
         return;
@@ -481,18 +521,48 @@ static void pair_copies(struct subjects *subjects, const struct instr *step[2], 
         group_named_copies(subjects, step, subject);
 }
 
-/* Fills `copy_of` for the places that one program gives the same time or token. */
-static void find_copies(struct subjects *subjects, struct ids code)
+struct loop_scan {
+    const struct model_plan *plan;
+    uint32_t closes;
+    bool is_set;
+};
+
+static void note_set_in_loop(void *context, struct var_span read)
 {
+    struct loop_scan *scan = context;
+    for (uint32_t pc = scan->plan->code[scan->closes].jump; pc < scan->closes; pc++)
+        scan->is_set |= span_has(step_sets(scan->plan, &scan->plan->code[pc]),
+                                 (struct var_ref){.number = (uint16_t)read.first, .shared = read.shared});
+}
+
+/* Whether a loop gives the same variable to one key after another. */
+static bool copies_in_loop(const struct subjects *subjects, const struct instr *step, uint32_t subject,
+                           uint32_t variable)
+{
+    const struct model_plan *plan = subjects->p;
+    struct loop_scan value = {plan, loop_around(plan, (uint32_t)(step - plan->code)), false}, key = value;
+    if (value.closes == NONE32 || has_one_place(subjects, step, subject) || inserts_new_row(subjects, step))
+        return false;
+    note_set_in_loop(&value, (struct var_span){variable - 1, 1, false});
+    expr_reads(plan, key_of_step(plan, step), note_set_in_loop, &key);
+    if (step_is(step, ON_ROW) && step->job_var != NONE16)
+        note_set_in_loop(&key, (struct var_span){step->job_var, 1, false});
+    return key.is_set && !value.is_set;
+}
+
+/* Fills `copy_of` for the places that one program gives the same time or token. */
+static void find_copies(struct taint *t, struct ids code)
+{
+    const struct subjects *subjects = t->all;
     const struct instr *first = &subjects->p->code[code.first], *end = first + code.n;
     for (const struct instr *step = first; step < end; step++)
         for (struct written a = {0}; next_written(subjects, step, &a);) {
             const uint32_t variable = copied_variable(subjects, step, a);
+            t->has_unmatched_copy[a.subject] |= variable != 0 && copies_in_loop(subjects, step, a.subject, variable);
             for (const struct instr *later = step + 1; variable != 0 && later < end; later++)
                 for (struct written b = {0}; next_written(subjects, later, &b);)
                     if (copied_variable(subjects, later, b) == variable)
-                        pair_copies(subjects, (const struct instr *[]){step, later},
-                                    (uint32_t[]){a.subject, b.subject});
+                        pair_copies(t, (const struct instr *[]){step, later}, (uint32_t[]){a.subject, b.subject});
         }
 }
 
@@ -504,7 +574,7 @@ static bool is_fence(const struct subjects *subjects, uint32_t subject)
 }
 
 /* Two rows with one token may be a duplicate or the work of one grant, and a placeholder cannot tell. */
-static void note_varying(struct subjects *subjects, uint32_t subject)
+static void note_varying(struct subjects *subjects, uint32_t subject, bool has_unmatched_copy)
 {
     const enum source_kind kind = subjects->source[subject].kind;
     if (is_table_subject(subjects, subject) || is_effect_subject(subjects, subject))
@@ -513,7 +583,7 @@ static void note_varying(struct subjects *subjects, uint32_t subject)
         return;
     else if (kind == SOURCE_TOKEN && is_fence(subjects, subject))
         subjects->left_out[subject] = LEFT_FENCE;
-    else if (kind == SOURCE_MIXED || (kind == SOURCE_TOKEN && is_in_many_rows(subjects, subject)))
+    else if (kind == SOURCE_MIXED || has_unmatched_copy || (kind == SOURCE_TOKEN && is_in_many_rows(subjects, subject)))
         subjects->left_out[subject] = LEFT_VARIES;
 }
 
@@ -530,6 +600,7 @@ void leave_out_varying(struct arena *arena, struct subjects *subjects)
     const struct model_plan *plan = subjects->p;
     struct taint t = {.all = subjects};
     t.is_counter = arena_alloc(arena, subjects->n + 1);
+    t.has_unmatched_copy = arena_alloc(arena, (subjects->n + 1) * sizeof *t.has_unmatched_copy);
     t.var = arena_alloc(arena, (plan->n_vars + plan->n_shared + 1) * sizeof *t.var);
     subjects->copy_of = arena_alloc(arena, (subjects->n + 1) * sizeof *subjects->copy_of);
     subjects->copy_group = arena_alloc(arena, (plan->n_cells + 1) * sizeof *subjects->copy_group);
@@ -544,14 +615,14 @@ void leave_out_varying(struct arena *arena, struct subjects *subjects)
     find_sources(&t);
 
     for (uint32_t client = 0; client < plan->n_clients; client++)
-        find_copies(subjects, program_code(plan, client));
+        find_copies(&t, program_code(plan, client));
 
     bool has_links = false;
     for (uint32_t subject = 0; subject < subjects->n; subject++) {
         if (t.is_counter[subject])
             subjects->source[subject] = token;
         if (source_varies(subjects->source[subject]))
-            note_varying(subjects, subject);
+            note_varying(subjects, subject, t.has_unmatched_copy[subject]);
         has_links |= subjects->source[subject].kind == SOURCE_GENERATED || subjects->copy_of[subject] != 0;
     }
     subjects->orders_uniques &= subjects->flow->orders_uniques;

@@ -22,7 +22,7 @@ enum change {
     CHANGE_NO_BYTES, /* it made or removed a file, published a message, or took SQLite's write lock in vain */
     CHANGE_UNKNOWN,
     CHANGE_TRIED,     /* unknown too, but it is meant to write, as a script is that calls SET under a condition */
-    CHANGE_UNGUARDED, /* the same, but the script calls that before its first `if`, so it may write and then refuse */
+    CHANGE_UNGUARDED, /* the same, but the script may write and then refuse, as when it writes before its check */
     CHANGE_MADE
 };
 
@@ -74,7 +74,13 @@ struct real_operation *traffic_operation(struct traffic_reader *x, uint32_t inde
 size_t redis_read(struct traffic_reader *x);
 size_t postgres_read(struct traffic_reader *x);
 
-extern const char redis_reads[]; /* the commands that change no data, for real_begins_with() */
+/* Lists of commands, for real_begins_with(). */
+extern const char redis_reads[];          /* they change no data */
+extern const char redis_messages[];       /* they only publish */
+extern const char redis_counted_writes[]; /* they answer 0, or an empty list, only if they have changed nothing */
+
+/* lua_paths.c */
+bool lua_may_write_and_refuse(const unsigned char *text, size_t n);
 
 /* sha1.c */
 enum { SHA1_DIGITS = 40 };

@@ -30,12 +30,11 @@ static const char reading_subcommands[] = "LIST|STATS|DUMP|HELP|INFO|NODES|SLOTS
 /* These write only with one of those options. */
 static const char optional_writes[] = "SORT|GEORADIUS|GEORADIUSBYMEMBER|BITFIELD|GETEX";
 static const char writing_options[] = "STORE|STOREDIST|SET|INCRBY|EX|PX|EXAT|PXAT|PERSIST";
-/* These answer 0, or an empty list, only if they have changed nothing. */
-static const char counted_writes[] =
+const char redis_counted_writes[] =
     "SETNX|MSETNX|HSETNX|RENAMENX|DEL|UNLINK|HDEL|SADD|SREM|SMOVE|SPOP|ZREM|ZREMRANGEBYLEX|ZREMRANGEBYRANK|"
     "ZREMRANGEBYSCORE|ZPOPMIN|ZPOPMAX|LREM|LPOP|RPOP|LPUSHX|RPUSHX|LINSERT|EXPIRE|PEXPIRE|EXPIREAT|PEXPIREAT|PERSIST|"
     "MOVE|COPY|PFADD|XACK|XDEL|XTRIM";
-static const char messages[] = "PUBLISH|SPUBLISH";
+const char redis_messages[] = "PUBLISH|SPUBLISH";
 static const char blocking_commands[] =
     "BLPOP|BRPOP|BRPOPLPUSH|BLMOVE|BLMPOP|BZPOPMIN|BZPOPMAX|BZMPOP|XREAD|XREADGROUP|"
     "WAIT|WAITAOF";
@@ -171,13 +170,13 @@ static enum change change_of_script(const struct item *script)
             continue;
         const struct item name = {.text = quote + 1, .length = (size_t)(closes - quote) - 1};
         has_calls = true;
-        if (item_is(&name, messages)) {
+        if (item_is(&name, redis_messages)) {
             change = change == CHANGE_NONE ? CHANGE_NO_BYTES : change;
         } else if (!item_is(&name, redis_reads)) {
             if (change == CHANGE_MADE) /* the first write may only count attempts */
                 return CHANGE_UNGUARDED;
             if (first_test == NULL || at > first_test)
-                return CHANGE_TRIED;
+                return lua_may_write_and_refuse(script->text, script->length) ? CHANGE_UNGUARDED : CHANGE_TRIED;
             if (!always_writes(script, &name, closes))
                 return CHANGE_UNGUARDED;
             change = CHANGE_MADE;
@@ -232,9 +231,10 @@ static void remember_functions(struct traffic_reader *x, const struct item *libr
             closes = memchr(quote + 1, *quote, (size_t)(ends - quote) - 1);
         if (closes == NULL)
             continue;
-        const struct item body = {.text = closes, .length = (size_t)(ends - closes)};
-        const bool is_whole = further_functions == 0 && find_word(&body, closes, "function") != NULL;
-        const enum change change = is_whole ? change_of_script(&body) : CHANGE_UNKNOWN;
+        const unsigned char *function = find_word(library, closes, "function");
+        const bool is_whole = further_functions == 0 && function != NULL && function < ends;
+        const unsigned char *begins = is_whole ? function + strlen("function") : ends;
+        const enum change change = change_of_script(&(struct item){.text = begins, .length = (size_t)(ends - begins)});
         const char *name = (const char *)quote + 1;
         const uint32_t known = interner_find(&x->scripts, name, (size_t)(closes - quote) - 1);
         if (known >= x->script_changes.n || x->script_changes.row[known] < change)
@@ -303,7 +303,7 @@ static enum change change_of_command(const struct traffic_reader *x, const struc
         (item_is(name, "FUNCTION|CLUSTER|MODULE") && c->n_words > FIRST &&
          item_is(&c->word[FIRST], reading_subcommands)))
         return CHANGE_NONE;
-    if (item_is(name, messages))
+    if (item_is(name, redis_messages))
         return CHANGE_NO_BYTES;
     if (item_is(name, "EVAL") && c->n_words > FIRST)
         return change_of_script(&c->word[FIRST]);
@@ -345,7 +345,7 @@ static enum change change_by_answer(const struct command *c, enum change by_text
         return CHANGE_MADE;
     if (by_text != CHANGE_TRIED || c->returns_old_value)
         return by_text;
-    if (answer->is_nil || (is_zero && item_is(&c->word[NAME], counted_writes)))
+    if (answer->is_nil || (is_zero && item_is(&c->word[NAME], redis_counted_writes)))
         return CHANGE_NONE;
     if (!is_zero)
         return CHANGE_MADE;

@@ -133,8 +133,8 @@ static void ask_about_change(const struct write_judge *x, const struct write *w,
     if (w->is_unprinted)
         what = o->change == CHANGE_MADE ? "no line reports its later change" : "no line reports its later request";
     if (is_unguarded) {
-        what = "its script writes before its first `if`:";
-        advice = ". If that write needs the token, move it below the check";
+        what = "its script may write and still refuse:";
+        advice = ". If that write needs the token, move it below all checks";
     } else if (w->is_unprinted && o->change != CHANGE_MADE) {
         advice = ". If the store refuses it, print that, and declare the line with `means refused`";
     } else if (o->event->is_of_sqlite) {

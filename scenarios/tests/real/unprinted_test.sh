@@ -104,10 +104,15 @@ if has_packages_for deposit; then
     pause='after n1 prints "got token": pause n1 for 30s'
     scripted 'a script that checks first has refused' 0 'no harm' check-first '' "$pause"
     scripted 'one that writes first has not' 1 'the store shows a change' write-first '' "$pause"
-    scripted 'one that has another write first may not have' 4 'its script writes before its first `if`' count-first \
+    scripted 'one that has another write first may not have' 4 'its script may write and still refuse' count-first \
         '' "$pause"
     sed -n 's/.*add `\(ignore change .*\)`.*/\1/p' out >>p.fence
     check 'the offered line answers that' 0 run --real p.fence
+    scripted 'so may one that writes where it refuses' 4 'may write and still refuse' write-in-refusal '' "$pause"
+    scripted 'or behind the end of its check' 4 'may write and still refuse' write-behind-check '' "$pause"
+    scripted 'or between two checks' 4 'may write and still refuse' write-between-checks '' "$pause"
+    scripted 'one condition for all writes is believed' 0 'no harm' answer-is-condition '' "$pause"
+    scripted 'and so are two branches that write and succeed' 0 'no harm' two-successes '' "$pause"
     plays 'a renewal beside an event loop is not the write' 1 'n1 wrote with token 1' 'server db runs redis' \
         'node n1 n2 runs "/usr/bin/python3 renewing.py"' 'line "got token" means claim by last change' \
         'line "wrote with token" means write' 'before n1 sends "SET state": pause n1 for 30s'
