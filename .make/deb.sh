@@ -27,7 +27,7 @@ echo "$BUILD/playground.html" | marked | with_each cp -pu -t "$built"
 flags() { DEB_BUILD_MAINT_OPTIONS=hardening=+all DEB_CFLAGS_MAINT_STRIP=-g dpkg-buildflags --get "$1"; }
 echo "Building with Debian's flags in $built. This takes about a minute."
 $MAKE -s -j"$JOBS" SAY=@ BUILD="$built" CFLAGS="$(flags CFLAGS)" CPPFLAGS="$(flags CPPFLAGS)" LDFLAGS="$(flags LDFLAGS)" \
-    COLD_CFLAGS=-O1 DESTDIR="$root" prefix=/usr install
+    COLD_CFLAGS=-O1 COLDEST_CFLAGS=-O1 DESTDIR="$root" prefix=/usr install
 rm "$share/fencepost/$LIST" # dpkg keeps a list of its own
 
 strip --remove-section=.comment --remove-section=.note "$root/usr/bin/fencepost"

@@ -108,7 +108,8 @@ explain_own_run() {
 
 # make_fuzzer VARIABLE=VALUE...
 make_fuzzer() {
-    make_with_progress -j"$JOBS" BUILD="$BUILD/fuzz/$FLAVOUR" CC="$clang" COLD_CFLAGS=-O0 LDFLAGS="${LDFLAGS:-}" "$@" "$fuzzer"
+    make_with_progress -j"$JOBS" BUILD="$BUILD/fuzz/$FLAVOUR" CC="$clang" COLDEST_CFLAGS=-O0 LDFLAGS="${LDFLAGS:-}" \
+        "$@" "$fuzzer"
 }
 
 build_fuzzer() {
@@ -122,7 +123,7 @@ build_fuzzer() {
         set -- CFLAGS="-O0 $FUZZED" FUZZ_CFLAGS= INSTRUMENTED=scenarios/src/language
     else
         need_libfuzzer fuzzer
-        set -- CFLAGS='-O2 -g' FUZZ_CFLAGS="$FUZZED"
+        set -- CFLAGS='-O2 -g' COLD_CFLAGS=-O1 FUZZ_CFLAGS="$FUZZED"
     fi
     if [ "$FLAVOUR" = parser ] || { [ "$FLAVOUR" = states ] && [ -n "${SCENARIO:-}" ]; }; then
         status_line "Building $fuzzer"

@@ -17,14 +17,15 @@ find "$dir" -name '*.gcda' -exec rm -f {} +
     { tail -n 20 "$dir/driver.log"; exit 1; }
 cat "$dir/driver.log"
 
-# "File '...'" and then "Lines executed:97.22% of 180", for each file; headers are counted where they are included.
-for source in scenarios/src/language/*.c scenarios/src/language/*/*.c; do
-    case $source in *_test.c | */reference.c | */fault_text.c | */found.c | */notes.c | */revise.c) continue ;; esac
-    (cd "$dir/${source%/*}" && "$gcov" -n "$(basename "${source%.c}").gcda" 2>/dev/null) |
-        awk -v source="$source" '
-            /^File / { mine = index($0, source) }
-            /^Lines executed:/ && mine { sub(/^Lines executed:/, ""); split($0, f, /% of /); print source, f[2], f[1]; mine = 0 }'
-done | awk -v min="$LINES_MIN" '
+# "File '...'" and then "Lines executed:97.22% of 180", for each file.
+find "$dir/scenarios/src/language" -name '*.gcda' -exec "$gcov" -n {} + 2>/dev/null | awk '
+    /^File / {
+        source = substr($2, 2, length($2) - 2)
+        sub(/^\.\//, "", source)
+        is_parser = source ~ /^scenarios\/src\/language\/.*\.c$/ && source !~ /\/(reference|fault_text|found|notes|revise)\.c$/
+    }
+    /^Lines executed:/ && is_parser { sub(/^Lines executed:/, ""); split($0, f, /% of /); print source, f[2], f[1]; is_parser = 0 }
+' | sort | awk -v min="$LINES_MIN" '
 {
     printf "%-52s %6.2f %% of %4d lines\n", $1, $3, $2
     all += $2

@@ -12,9 +12,8 @@ if ! can_wasm; then
 fi
 
 # The page has a limit on its size. So all but the core of the simulator is optimised for size alone.
-small='reports scenarios fuzz model'
 wasi=reports/playground/wasi
-$MAKE -s -j"$JOBS" BUILD="$BUILD/wasm" CC="$WASM_CC" CFLAGS=-Os COLD="$small" COLD_CFLAGS=-Oz LDFLAGS= \
+$MAKE -s -j"$JOBS" BUILD="$BUILD/wasm" CC="$WASM_CC" CFLAGS=-Os COLD='reports/% scenarios/% fuzz/% model/%' COLD_CFLAGS=-Oz LDFLAGS= \
     CPPFLAGS="-I$wasi -include $wasi/missing.h -D_WASI_EMULATED_SIGNAL -D_WASI_EMULATED_MMAN -D_WASI_EMULATED_GETPID" \
     "$BUILD/wasm/fencepost.wasm"
 sh reports/playground/assemble.sh "$BUILD/wasm/fencepost.wasm" "$BUILD/playground.html"

@@ -16,7 +16,7 @@ golden=scenarios/golden.digests
 
 # name | compiler | emulator | flags | folder below build/, if another target builds the same
 #
-# Compiling takes far longer than the runs, so only the -O3 builds optimise the Makefile's COLD folders. musl-gcc is gcc
+# Compiling takes far longer than the runs, so only the -O3 builds optimise the COLD files of units.mk. musl-gcc is gcc
 # with another libc, so one build tries both. gcc's sanitizers are in make test.
 # Debian's cross compilers are too old for C23, so clang compiles for those machines, with their libraries and linkers.
 variants() {
@@ -61,8 +61,9 @@ variant() { # directory, compiler, emulator, flags, directory of the build
     esac
     # Only gcc has warnings that need optimisation.
     case "$2 $4" in "gcc -O3") cold= ;; *) cold=-O0 ;; esac
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$5" CC="$2" CFLAGS="$4" COLD_CFLAGS=$cold LDFLAGS= WERROR="$warnings" \
-        "$5/fencepost" $tests || return 1
+    case $2 in musl-gcc) alone=yes ;; *) alone= ;; esac # one build shows that each file compiles by itself
+    $MAKE -s -j"$JOBS" SAY=@ BUILD="$5" CC="$2" CFLAGS="$4" COLD_CFLAGS=$cold COLDEST_CFLAGS=$cold LDFLAGS= \
+        ALONE=$alone WERROR="$warnings" "$5/fencepost" $tests || return 1
     mkdir -p "$1"
     BUILD=$1 sh .make/golden.sh digests $3 "$5/fencepost" >"$1/digests" || return 1
     diff "$golden" "$1/digests" || return 1

@@ -6,13 +6,21 @@
 here=$BUILD/shortcuts
 mkdir -p "$here"
 
-# is_noticed FILE SED-SCRIPT TEST. The changed file comes before the archive, so the linker takes it.
+# The other files that are compiled together with this one (units.mk). The compiler's list of dependencies has them.
+rest_of_unit() {
+    find "$BUILD/${1%%/*}" -name '*.d' -exec grep -lF "$1" {} + | xargs cat | tr ' ' '\n' | sed -n 's|^\./||; /\.c$/p' |
+        sort -u | grep -vxF "$1"
+}
+
+# is_noticed FILE SED-SCRIPT TEST. The changed file and the rest of its unit come before the archive, so the linker
+# takes them.
+# shellcheck disable=SC2046 # a list of files
 is_noticed() {
     sed "$2" "$1" >"$here/broken.c"
     if cmp -s "$1" "$here/broken.c"; then echo "$1 no longer has the line that '$2' changes" && return 1; fi
     ${CC:-cc} -std=c23 -O1 -w -I. -D_POSIX_C_SOURCE=200809L -D_DARWIN_C_SOURCE -D_FILE_OFFSET_BITS=64 -o "$here/tests" \
-        "$here/broken.c" sim/tests/test.c "$BUILD/fuzz/tests/grid_test.o" "$BUILD/fuzz/tests/early_end_test.o" \
-        "$BUILD/scenarios/tests/analysis/symmetry_test.o" "$BUILD/all.a" || return
+        "$here/broken.c" $(rest_of_unit "$1") sim/tests/test.c "$BUILD/fuzz/tests/grid_test.o" \
+        "$BUILD/fuzz/tests/early_end_test.o" "$BUILD/scenarios/tests/analysis/symmetry_test.o" "$BUILD/all.a" || return
     "$here/tests" "$3" >"$here/out" 2>&1
     grep -m 1 -e 'grid_test.c:[0-9]*: seed' -e 'early_end_test.c:[0-9]*: second' -e 'a and b should differ' "$here/out" ||
         { echo "no plain run differs" && return 1; }

@@ -78,7 +78,7 @@ make_with_progress() {
         while read -r word rest && [ "$word" != status ]; do
             if [ "$word" = compiling ]; then
                 compiled=$((compiled + 1))
-                [ $compiled -gt "$rest" ] || progress "compiling file $compiled of at most $rest"
+                [ $compiled -gt "$rest" ] || progress "compiling part $compiled of at most $rest"
             else
                 progress
                 echo "$word $rest"

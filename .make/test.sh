@@ -139,7 +139,7 @@ build_sanitized() {
     [ -n "$sanitizer" ] || { echo "skipped: no compiler here has the runtime of the sanitizers" && return 77; }
     calls=--param=asan-instrumentation-with-call-threshold=0 # gcc compiles calls sooner than inline checks
     { [ -n "${FENCEPOST_SHALLOW:-}" ] && can "$sanitizer" -Werror $calls; } || calls=
-    $MAKE -s -j"$JOBS" SAY=@ BUILD="$asan" CC="$sanitizer" CFLAGS="-Og $SANITIZE $calls" COLD_CFLAGS=-O0 LDFLAGS= \
+    $MAKE -s -j"$JOBS" SAY=@ BUILD="$asan" CC="$sanitizer" CFLAGS="-Og $SANITIZE $calls" COLDEST_CFLAGS=-O0 LDFLAGS= \
         "$asan/fencepost" "$asan/tests" drivers
 }
 
