@@ -530,6 +530,8 @@ static const struct option_word options_table[] = {
      .take = take_vary},
     {"--fix", 0, "FILE", "write the scenario with the fix as a new case; the file must not exist yet", ON_CHECK,
      STRING(fix)},
+    {"--no-fix", 0, NULL, "do not search for a fix, which often takes most of the time",
+     ON_CHECK | ON_EXPLAIN | ON_COVERAGE, FLAG(no_fix)},
     {"--strict", 0, NULL,
      "fail for an overlap too; --strict=safe: pass only SAFE, which is a proof, whatever the case predicts", ON_CHECK,
      .take = take_strict, .traits = OPTIONAL_VALUE},
@@ -779,7 +781,7 @@ static const char *common_options(unsigned bit)
     if (bit == ON_FUZZ)
         return " --case --find --rediscover --output --schedules --time --seed --verbose ";
     if (bit == ON_CHECK)
-        return " --case --fix --vary --strict --output --verbose ";
+        return " --case --fix --no-fix --vary --strict --output --verbose ";
     return "";
 }
 

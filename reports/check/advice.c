@@ -86,7 +86,7 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     t->failed |= k == NULL;
     if (k == NULL)
         return;
-    bool answered = finds_answer(k, case_index, events_allowed(&c->model), true);
+    bool answered = !o->no_fix && finds_answer(k, case_index, events_allowed(&c->model), true);
     if (answered && k->fix.text != NULL && !is_acceptable(&as_read, &k->fix.told)) {
         SAY(t,
             "\nNo fix is shown, because this lesson is to be fixed by changing only line {}.\n" PASTED
@@ -105,7 +105,8 @@ void checked_advice(struct text *t, const struct loaded *l, const struct options
     } else if (answered && k->fix.text == NULL) { /* `otherwise` has the advice for this very run */
         SAY(t, "[{}\n\n]", no_fix_text(k, x->diagnosis.classic != CLASSIC_NONE));
     } else if (answered) {
-        checked_name_failures(k);
+        design_name_failures(k->design);
+        fix_compare_with_failures(&k->fix, k->design);
         checked_fix_text(t, k);
     }
     /* `check` searches single faults. So it is no help if it finds no harm, and this run needs several. */

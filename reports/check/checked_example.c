@@ -134,8 +134,7 @@ struct text cell_example(const struct checked *k, const struct design *d, const 
         SAY(&t, "[  {}\n]", fault_sums_note(d->c, x.r));
     if (cell->kind == CELL_HALF_DONE && x.c != NULL && x.c->sim.n_faults > 0)
         SAY(&t, "[  {}\n]", after_restart(d, cell, &x));
-    if (x.r != NULL && !x.always_false && d->answer != NULL &&
-        (k->fix.text == NULL || x.r->result.kind == RESULT_WRONG))
+    if (x.r != NULL && !x.always_false && d->answer != NULL)
         SAY(&t, "[  {}\n]", result_advice(x.r));
     for (uint32_t i = 0; i < reason.n_notes; i++)
         SAY(&t, "  note: {}\n", &reason.note[i]);

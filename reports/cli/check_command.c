@@ -22,6 +22,8 @@
 #include "reports/text/wrap.h"
 #include "scenarios/src/files/encoding.h"
 
+enum { SCREEN_LINES = 24 };
+
 /* The state of the preview: how many cells were known, how many screen lines it takes, and whether it shows harm. */
 struct showing {
     uint32_t cells, lines;
@@ -55,9 +57,11 @@ static void show_rows(struct checked *k)
     struct showing *c = k->context;
     uint32_t known = 0;
     uint64_t runs = 0;
+    row_set open = 0;
     for (uint32_t i = 0; i < k->n * ROWS; i++) {
         const struct design *d = &k->design[i / ROWS];
         known += (uint32_t)(d->known >> i % ROWS & 1);
+        open |= (row_set)(i % ROWS <= ROW_SEVERAL && d->cell[i % ROWS].search.work > 0) << i % ROWS & ~d->known;
         runs += d->cell[i % ROWS].harmless_runs + d->cell[i % ROWS].sample.played;
     }
     bool harm = design_worst(&k->design[k->shown]) == CELL_HARM;
@@ -75,12 +79,12 @@ static void show_rows(struct checked *k)
     c->cells = known;
     c->harm = harm;
     int64_t seconds = (machine_now() - k->begun) / NS_PER_S;
-    if (k->sought_fix && known == k->n * ROWS)
-        looking_progress("looking for the smallest fix, after %" PRId64 "s", seconds);
-    else if (!harm)
-        looking_progress("harmless runs: %" PRIu64 ", and no proof yet, after %" PRId64 "s", runs, seconds);
+    struct text still = PHRASE("[; still trying: {}]", rows_text(open));
+    if (!harm)
+        looking_progress("no harm so far in %" PRIu64 " runs and %" PRId64 "s%s", runs, seconds, text_c(&still));
     else
-        looking_progress("%" PRIu32 " of %" PRIu32 " cells, after %" PRId64 "s", known, k->n * ROWS, seconds);
+        looking_progress("after %" PRId64 "s%s", seconds, text_c(&still));
+    text_free(&still);
 }
 
 static int write_pages(const struct checked *k)
@@ -124,20 +128,54 @@ static void say_page(struct text *t, const struct options *o, int status)
         o->output);
 }
 
-/* If so, the headline scrolls away, and the verdicts are repeated at the end. */
-static bool is_longer_than_screen(const struct text *t)
+static uint32_t lines_on_screen(const struct text *t)
 {
-    enum { SCREEN_LINES = 24 };
     struct text wrapped = PHRASE("{}", t);
     text_wrap(&wrapped, front_columns(1));
     const uint32_t lines = screen_lines(&wrapped, terminal_columns(1) > 0 ? terminal_columns(1) : SIZE_MAX);
     text_free(&wrapped);
-    return lines > SCREEN_LINES;
+    return lines;
 }
 
+static int put_part(struct text *t, const struct options *o)
+{
+    const int status = o->format == FORMAT_TEXT ? front_put_answer(t, 1) : front_put(t);
+    text_free(t);
+    return status;
+}
+
+static struct text new_part(const struct options *o)
+{
+    return o->format == FORMAT_TEXT ? front_report(1) : (struct text){0};
+}
+
+static int end_preview(struct showing *showing)
+{
+    struct text t = front_report(2);
+    looking_progress_end();
+    erase_rows(showing, &t);
+    const int status = front_put_complaint(&t);
+    text_free(&t);
+    return status;
+}
+
+static int write_files(struct checked *k)
+{
+    const struct options *o = k->o;
+    int status = STATUS_GOOD;
+    if (o->fix != NULL && k->fix.text != NULL)
+        status = write_fix(k);
+    else if (o->fix != NULL)
+        front_complain("there is no fix to write, so %s was not made", o->fix);
+    k->wrote_fix = status == STATUS_GOOD ? o->fix : NULL;
+    return HAS_FOLDERS && o->output != NULL ? front_worse(status, write_pages(k)) : status;
+}
+
+/* People get the verdict and the table before the search for a fix. JSON and JUnit are one document, and come last. */
 static int answer(struct checked *k)
 {
     const struct options *o = k->o;
+    const bool is_document = o->format == FORMAT_JSON || o->format == FORMAT_JUNIT;
     struct showing showing = {0};
     for (uint32_t i = 0; i < k->n; i++) {
         k->how[i].lines = o->output != NULL;
@@ -145,29 +183,30 @@ static int answer(struct checked *k)
     }
     k->progress = show_rows;
     k->context = &showing;
-    checked_work_out(k, o->vary == NULL);
+    checked_work_out(k);
     checked_try_fewer_faults(k);
-    struct text t = front_report(2);
-    looking_progress_end();
-    erase_rows(&showing, &t);
-    int status = front_put_complaint(&t);
-    text_free(&t);
-    if (o->fix != NULL && k->fix.text != NULL)
-        status = front_worse(status, write_fix(k));
-    else if (o->fix != NULL)
-        front_complain("there is no fix to write, so %s was not made", o->fix);
-    k->wrote_fix = status == STATUS_GOOD ? o->fix : NULL;
-    if (HAS_FOLDERS && o->output != NULL)
-        status = front_worse(status, write_pages(k));
-    t = o->format == FORMAT_TEXT ? front_report(1) : (struct text){0};
-    (o->format == FORMAT_JSON ? checked_json : o->format == FORMAT_JUNIT ? checked_junit : checked_text)(&t, k);
+    int status = end_preview(&showing);
+    struct text t = new_part(o);
+    const bool ends_with_note = !is_document && checked_text(&t, k);
+    uint32_t lines = lines_on_screen(&t);
+    status = front_worse(status, put_part(&t, o));
+
+    const bool is_wanted = status == STATUS_GOOD || o->fix != NULL || o->output != NULL; /* the reader may be gone */
+    if (o->vary == NULL && is_wanted)
+        checked_find_fix(k);
+    status = front_worse(status, write_files(k));
+    t = new_part(o);
+    if (is_document)
+        (o->format == FORMAT_JSON ? checked_json : checked_junit)(&t, k);
+    else
+        checked_next_steps(&t, k, ends_with_note);
     say_page(&t, o, status);
-    if (o->format == FORMAT_TEXT && is_longer_than_screen(&t)) {
+    lines += lines_on_screen(&t);
+    if (o->format == FORMAT_TEXT && lines > SCREEN_LINES) { /* the headline has scrolled away */
         text_char(&t, '\n');
         checked_verdict_lines(&t, k);
     }
-    status = front_worse(status, o->format == FORMAT_TEXT ? front_put_answer(&t, 1) : front_put(&t));
-    text_free(&t);
+    status = front_worse(status, put_part(&t, o));
     return status != STATUS_GOOD ? status : checked_status(k);
 }
 
@@ -256,6 +295,8 @@ static int check_command_line(const struct options *o)
         front_complain("-o takes a folder to write to, but '%s' is none", o->output);
     else if (o->output != NULL && own_files_lacks_mark(o->output, "index.html", SURVEY_BODY))
         front_complain("%s/index.html is no page of check, and would be lost; choose another folder", o->output);
+    else if (o->fix != NULL && o->no_fix)
+        front_complain("--fix writes the fix that --no-fix leaves out; use one of them");
     else if (o->fix != NULL && o->vary != NULL)
         front_complain("--vary looks for no fix; leave out --fix or --vary");
     else if (o->fix != NULL && strcmp(o->fix, "-") == 0)

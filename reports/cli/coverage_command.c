@@ -230,25 +230,36 @@ static int complain_of_error(const struct checked *k)
 }
 
 /* A lesson gets no fix, because finding it is the exercise. */
+static int write_report_with_fix(const struct covered *c, struct checked *k, struct design_report *r)
+{
+    if (lesson_case(k->l->scenario) < 0)
+        checked_find_fix(k);
+    return design_report_take_fix(r) ? write_report(c, r) : front_no_memory();
+}
+
 static int report_designs(const struct covered *c, struct checked *k)
 {
     k->how->lines = true;
     k->ranks_by_harm = lesson_case(k->l->scenario) < 0;
     k->progress = show_progress;
     interrupt_listen();
-    checked_work_out(k, c->folder != NULL && lesson_case(k->l->scenario) < 0);
+    checked_work_out(k);
     int status = complain_of_error(k);
     if (status != STATUS_GOOD)
         return status;
     struct design_report *r = design_report_new(k);
     if (r == NULL)
         return front_no_memory();
-    status = c->folder != NULL ? write_report(c, r) : STATUS_GOOD;
     struct text t = front_report(1);
+    if (k->o->format != FORMAT_JSON) {
+        design_report_text(&t, r);
+        status = front_put_answer(&t, 1);
+    }
+    if (c->folder != NULL)
+        status = front_worse(status, write_report_with_fix(c, k, r));
     if (k->o->format == FORMAT_JSON) {
         protocol_json(&t, c);
     } else {
-        design_report_text(&t, r);
         SAY(&t, "[\n" PASTED "The report: {:shown}/index.html\n]", c->folder);
         text_wrap(&t, front_columns(1));
     }

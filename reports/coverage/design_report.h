@@ -48,6 +48,8 @@ struct design_report {
 
 /* design_report.c. Call checked_work_out() on k first. NULL: no memory. */
 struct design_report *design_report_new(const struct checked *k);
+/* After checked_find_fix(). A better design of the file is preferred to that fix. False: no memory. */
+bool design_report_take_fix(struct design_report *r);
 void design_report_free(struct design_report *r);
 static inline bool cure_is_partial(const struct design_report *r)
 {

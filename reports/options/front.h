@@ -89,6 +89,7 @@ struct options {
     struct revision revision[REVISIONS_MAX];
     const char *only[ONLY_MAX]; /* of --only */
     uint32_t n_only;
+    bool no_fix;
     const char *vary, *values, *fix; /* check: of --vary NAME=VALUES, and of --fix; NULL: not given */
     enum strictness strict;
     bool must_be_safe; /* --strict=safe */

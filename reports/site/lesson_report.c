@@ -195,7 +195,7 @@ static struct checked *table_of(const struct loaded *l, const struct options *o,
     for (uint32_t i = 0; i < k->n; i++)
         design_leave_out(&k->design[i], ROW_SEVERAL);
     k->progress = show_progress;
-    checked_work_out(k, false);
+    checked_work_out(k);
     looking_progress_end();
     return k;
 }

@@ -255,7 +255,7 @@ static int check_loaded(struct survey *s, struct survey_file *f, const struct lo
     k->how->lines = s->o->output != NULL;
     int status = checked_choose(k, cases);
     if (status == STATUS_GOOD) {
-        checked_work_out(k, false);
+        checked_work_out(k);
         status = s->o->output != NULL || (s->ends_only && f->fix.n == 0) ? cover_file(s, f, k) : STATUS_GOOD;
         survey_keep_designs(f, k);
         s->stopped = k->stopped;

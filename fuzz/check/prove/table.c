@@ -414,18 +414,3 @@ void check_table(struct design *designs, uint32_t n)
         cells_save(d);
     }
 }
-
-void check_undecided_cells(struct design *d)
-{
-    if (!design_has_harm(d, SINGLE_ROWS) || !d->o->goes_on(d->o->context))
-        return;
-    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++) {
-        if (d->cell[row].kind != CELL_UNDECIDED || d->cell[row].why != OPEN_BY_WORK)
-            continue;
-        d->cell[row] = (struct check_cell){.kind = CELL_UNDECIDED, .lengths.bound = d->cell[row].lengths.bound};
-        d->known &= ~ROW_BIT(row);
-        d->thorough = true;
-    }
-    if (d->thorough)
-        check_table(d, 1);
-}

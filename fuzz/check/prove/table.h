@@ -22,8 +22,4 @@
 /* Fills the cells of these designs that are not known yet. It stops early if their options' goes_on() says so. */
 void check_table(struct design *designs, uint32_t n);
 
-/* An unsafe design gets little work, because its fix gets a table of its own. For one without a fix, this searches the
- * cells that ran out of work again, with the whole budget. */
-void check_undecided_cells(struct design *d);
-
 #endif
