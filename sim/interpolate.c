@@ -182,9 +182,14 @@ void sim_rehearse(struct sim *s, bool on)
 
 bool rounds_are_even(const struct rounds *r)
 {
-    for (size_t i = 0; i < r->words; i++)
-        if (r->sample[1][i] - r->sample[0][i] != r->sample[2][i] - r->sample[1][i] && !is_seen(i))
+    const uint64_t *a = r->sample[0], *b = r->sample[1], *c = r->sample[2];
+    for (size_t i = 0; i < r->words; i++) {
+        while (i % BLOCK == 0 && i + BLOCK < r->words && memcmp(a + i, b + i, 8 * BLOCK) == 0 &&
+               memcmp(b + i, c + i, 8 * BLOCK) == 0)
+            i += BLOCK;
+        if (b[i] - a[i] != c[i] - b[i] && !is_seen(i))
             return false;
+    }
     return true;
 }
 

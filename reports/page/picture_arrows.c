@@ -125,10 +125,12 @@ static bool share_fan(const struct picture *p, const struct arrow *a, const stru
 
 static bool begins_fan(const struct picture *p, const struct arrow *a)
 {
-    for (const struct arrow *before = p->arrows.row; before < a; before++)
+    if (!shows_arrow(p, a))
+        return false;
+    for (const struct arrow *before = p->arrows.row; before < a && is_between_nodes(p, a); before++)
         if (share_fan(p, before, a) && shows_arrow(p, before))
             return false;
-    return shows_arrow(p, a);
+    return true;
 }
 
 static bool is_reply(const struct picture *p, const struct arrow *a)

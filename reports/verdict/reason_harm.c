@@ -4,7 +4,7 @@
  * holder was gone, and a side effect that only its key kept from happening twice. Only the first of each is told.
  * Also the words for a wrong result that the verdict does not count.
  *
- * Each note comes from a scan of the trace: one for each job (fate_of()), and one for each thread (note_wait()). For
+ * Each note comes from a scan of the trace: one for each job (fate_of()), and one for all threads (note_wait()). For
  * example:
  *
  *     jobs/7 waited for 2h after its worker w1 crashed at 3.000s; no built-in rule limits that time
@@ -12,6 +12,8 @@
  * A job is a resource: an entry of a built-in queue (is_job()), or a row of a table that serves as a queue. reason.h
  * defines the terms. The template syntax of SAY() and PHRASE() is in reports/text/template.h.
  */
+#include <stdlib.h>
+
 #include "model/judge/ledger_trace.h"
 #include "reports/text/line.h"
 #include "reports/text/template.h"
@@ -172,40 +174,65 @@ static bool ends_wait(const struct trace *t, const struct record *r, const struc
     return r->verb == V_ACQUIRES && r->actor == thread && r->object == lock;
 }
 
-/* Whether the holder releases the lock or commits. The holder was then alive, so the wait so far does not count. */
-static bool hands_over(const struct record *r, const struct record *since, name_id lock)
+/* What one scan of the trace knows of a name: as a thread that waits, as a lock, and as a holder of rows. */
+struct waiting {
+    const struct record *since, *until; /* `until` ends its first long wait, which then stays here */
+    name_id lock;
+    ns freed, committed; /* the latest time of each. The holder was alive then, so the wait so far does not count */
+};
+
+static void follow_wait(const struct trace *t, struct waiting *all, const struct record *r, name_id thread)
 {
-    if (since->verb == V_BLOCKS)
-        return r->verb == V_APPLIES && r->object == since->field[BLOCKS_BEHIND];
-    return r->verb == V_FREES && (r->tag[FREES_OF] == TAG_NAME ? r->field[FREES_OF] : r->actor) == lock;
+    if (thread >= t->p->sim->names->n || all[thread].until != NULL)
+        return;
+    struct waiting *w = &all[thread];
+    if (w->since == NULL) {
+        w->lock = waits_for(t, r, thread);
+        w->since = w->lock != NONE16 ? r : NULL;
+    } else if (r->actor == thread && (r->verb == V_CRASHES || r->verb == V_PAUSES || r->verb == V_WORKS)) {
+        w->since = NULL;
+    } else if (ends_wait(t, r, w->since, thread, w->lock)) {
+        const uint64_t holder = (uint64_t)w->since->field[BLOCKS_BEHIND];
+        ns handed = all[w->lock].freed;
+        if (w->since->verb == V_BLOCKS)
+            handed = holder < t->p->sim->names->n ? all[holder].committed : 0;
+        if (r->at - handed >= LONG_LOCK_WAIT && r->at - w->since->at >= LONG_LOCK_WAIT)
+            w->until = r;
+        else
+            w->since = NULL;
+    }
 }
 
-/* Notes the thread's first long wait for a lock. Returns false if it had none. */
-static bool note_wait(struct reason *out, const struct trace *t, name_id thread)
+/* Notes the first long wait for a lock of the first thread that had one. */
+static void note_wait(struct reason *out, const struct trace *t)
 {
-    const struct record *since = NULL;
-    name_id lock = NONE16;
-    ns handed = 0;
-    for (const struct record *r = t->first; r < t->end; r++) {
-        if (since == NULL) {
-            lock = waits_for(t, r, thread);
-            since = lock != NONE16 ? r : NULL;
-            handed = r->at;
-        } else if (hands_over(r, since, lock)) {
-            handed = r->at;
-        } else if (r->actor == thread && (r->verb == V_CRASHES || r->verb == V_PAUSES || r->verb == V_WORKS)) {
-            since = NULL;
-        } else if (ends_wait(t, r, since, thread, lock)) {
-            if (r->at - handed >= LONG_LOCK_WAIT) {
-                reason_add_note(out, PHRASE("{:name} waited {:duration} for {:name}, from {at} to {b.at}; "
-                                            "no built-in rule limits that time",
-                                            t->p->sim, since, r, thread, (r->at - since->at) / MINUTE * MINUTE, lock));
-                return true;
-            }
-            since = NULL;
-        }
+    const uint32_t n_names = t->p->sim->names->n;
+    struct waiting *all = calloc(n_names, sizeof *all);
+    if (all == NULL) {
+        reason_add_note(out, (struct text){.failed = true});
+        return;
     }
-    return false;
+    for (const struct record *r = t->first; r < t->end; r++) {
+        if (r->verb == V_APPLIES && r->object < n_names)
+            all[r->object].committed = r->at;
+        if (r->verb == V_FREES)
+            all[r->tag[FREES_OF] == TAG_NAME ? r->field[FREES_OF] : r->actor].freed = r->at;
+        follow_wait(t, all, r, r->actor);
+        if (r->object != r->actor)
+            follow_wait(t, all, r, r->object);
+    }
+    for (uint32_t i = 0; i < t->p->n_clients; i++) {
+        const name_id thread = doer_name(t->p, i);
+        const struct waiting *w = &all[thread];
+        if (w->until == NULL)
+            continue;
+        reason_add_note(out, PHRASE("{:name} waited {:duration} for {:name}, from {at} to {b.at}; "
+                                    "no built-in rule limits that time",
+                                    t->p->sim, w->since, w->until, thread,
+                                    (w->until->at - w->since->at) / MINUTE * MINUTE, w->lock));
+        break;
+    }
+    free(all);
 }
 
 static void note_repeat(struct reason *out, const struct trace *t)
@@ -225,9 +252,8 @@ void reason_note_harm(struct reason *out, const struct run *r)
     struct trace t = {.p = &r->c->model, .first = sim_trace(r->sim, &n)};
     t.end = t.first + n;
     note_jobs(out, &t, r->end_ns);
-    for (uint32_t i = 0; i < t.p->n_clients && r->end_ns >= LONG_LOCK_WAIT; i++)
-        if (note_wait(out, &t, doer_name(t.p, i)))
-            break;
+    if (r->end_ns >= LONG_LOCK_WAIT)
+        note_wait(out, &t);
     note_repeat(out, &t);
 }
 
