@@ -187,6 +187,11 @@ static struct text assumptions_text(uint32_t approximations)
     return t;
 }
 
+static bool has_harmless_table(const struct design *d)
+{
+    return design_worst(d) < CELL_UNDECIDED || design_gap(d) == GAP_SMALL_BUDGET;
+}
+
 struct text checked_approximations(const struct checked *k)
 {
     const struct design *shown = &k->design[k->shown];
@@ -194,7 +199,7 @@ struct text checked_approximations(const struct checked *k)
     struct text names = {0};
     uint32_t all = 0;
     for (const struct design *d = k->design; d < k->design + k->n; d++) {
-        const uint32_t in_verdict = d == shown && design_worst(d) < CELL_UNDECIDED ? design_doubts(d) : 0;
+        const uint32_t in_verdict = d == shown && has_harmless_table(d) ? design_doubts(d) : 0;
         const uint32_t its = d->answer == NULL ? 0 : approximations_of(&d->answer->reached) & ~in_verdict;
         if (its == 0)
             continue;
@@ -534,7 +539,7 @@ void doubts_advice(struct text *t, const struct checked *k, line_fn each)
         each(t, k, caveats_sentence(d, ALL_CAVEATS));
     if (design_worst(d) == CELL_UNDECIDED)
         each(t, k, PHRASE("[Also, {}.]", limits_text(d)));
-    if (design_worst(d) >= CELL_UNDECIDED)
+    if (!has_harmless_table(d))
         return;
     if (d->answer != NULL && d->answer->never_threw != 0)
         each(t, k,

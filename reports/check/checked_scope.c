@@ -55,6 +55,8 @@ struct text checked_gap(const struct design *d)
     case GAP_AFTER_UNTIL:
         return PHRASE("line {} first runs at {:time}, which is after `until`. Raise `until` beyond that",
                       d->cell[ROW_NONE].design.late_line, d->cell[ROW_NONE].design.late_at);
+    case GAP_SMALL_BUDGET:
+        return PHRASE("with so little work the search has left out runs that it may usually try. Leave out --work");
     case GAP_NONE: break;
     }
     return (struct text){0};

@@ -264,6 +264,7 @@ static int work_out(struct text *t, struct checked *k, struct keeping *x)
         design_leave_out(k->design, ROW_AFTER_CRASH);
     for (uint32_t i = 0; i < k->n; i++)
         x->given[i] = k->design[i].known;
+    k->how->has_less_work = false; /* its budget is the usual one of a page */
     checked_work_out(k);
     add_answer(t, k);
     return status;

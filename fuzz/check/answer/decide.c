@@ -354,5 +354,7 @@ bool check_requirements(struct design *d, bool is_shown)
         d->answer = a;
     else
         answer_free(a);
+    if (d->o->has_less_work && design_verdict(d, STRICT_NOT).kind == DESIGN_NO_HARM_FOUND)
+        d->cell[ROW_NONE].design.gap = GAP_SMALL_BUDGET;
     return d->answer != NULL;
 }

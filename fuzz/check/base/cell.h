@@ -83,7 +83,8 @@ enum gap {
     GAP_ONE_WORKER,
     GAP_NO_TAKEOVER,
     GAP_NO_FAILOVER,
-    GAP_AFTER_UNTIL /* some step first runs after `until`, and is not put to the test there */
+    GAP_AFTER_UNTIL, /* some step first runs after `until`, and is not put to the test there */
+    GAP_SMALL_BUDGET /* runs were left out, and the usual budget might have found harm in them */
 };
 
 #define CELL_LINES (15 + RESULT_WORKERS_MAX)

@@ -27,6 +27,7 @@ struct check_options {
     const char
         *proofs;     /* NULL, or a temporary folder through which two commands share their cells: see saved_cells.h */
     bool may_reduce; /* a long search may be reduced, so that the verdict can be DESIGN_NO_HARM_FOUND */
+    bool has_less_work; /* than usual, by the user's choice. Only a proof can pass then */
 };
 
 /* Limits the search of a design to some of its requirements. */

@@ -233,21 +233,39 @@ static bool exact_polls_are_too_many(const struct table *t, const struct column 
 }
 
 /* The work that a proof needs, if that is too much. 0: a proof may still come, or would not save a reduced cell. */
+static uint64_t estimate_beyond_budget(const struct column *c)
+{
+    bool has_reduced = false;
+    for (row_set left = c->searched_twice; left != 0; left &= left - 1)
+        has_reduced |= cell_is_reduced(&c->second[lowest_bit(left)]);
+    const uint64_t by_progress = work_by_progress(c->d);
+    const uint64_t by_reduction = work_by_reduction(c) / 3 * 2; /* this one can be too high */
+    const uint64_t estimate = by_progress > by_reduction ? by_progress : by_reduction;
+    return has_reduced && estimate > c->d->work ? estimate : 0;
+}
+
+/* The same, once the proof is to be given up. */
 static uint64_t work_beyond_budget(const struct column *c)
 {
     const struct design *d = c->d;
-    bool has_reduced = false, has_failed = false;
-    for (row_set left = c->searched_twice; left != 0; left &= left - 1) {
-        const enum row row = lowest_bit(left);
-        has_reduced |= cell_is_reduced(&c->second[row]);
-        has_failed |= cell_is_reduced(&c->second[row]) && has_too_many_runs(d, row);
-    }
-    const uint64_t by_progress = work_by_progress(d);
-    const uint64_t by_reduction = work_by_reduction(c) / 3 * 2; /* this one can be too high */
-    const uint64_t estimate = by_progress > by_reduction ? by_progress : by_reduction;
-    if (has_reduced && estimate > d->work && (has_failed || has_had_short_search(d)))
+    bool has_failed = false;
+    for (row_set left = c->searched_twice; left != 0; left &= left - 1)
+        has_failed |= cell_is_reduced(&c->second[lowest_bit(left)]) && has_too_many_runs(d, lowest_bit(left));
+    const uint64_t estimate = estimate_beyond_budget(c);
+    if (estimate > 0 && (has_failed || has_had_short_search(d)))
         return estimate;
     return has_failed ? d->work : 0;
+}
+
+uint64_t share_of_short_search(const struct column *c)
+{
+    const struct design *d = c->d;
+    uint64_t n_searching = 0;
+    for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
+        n_searching += has_used_first_round(d, row);
+    if (c->takes_reduced || n_searching == 0 || has_had_short_search(d) || estimate_beyond_budget(c) == 0)
+        return UINT64_MAX;
+    return (d->work / SHARE_SHORT_SEARCH - work_spent(d)) / n_searching + SMALL_SEARCH_WORK / 4;
 }
 
 /* Takes the row's second cell, or gives the row up, or lets its exact search go on. */

@@ -35,6 +35,9 @@
 void search_second_time(struct table *t);
 /* Gives the design its second cells, where no exact cell will come. */
 void take_second_cells(const struct table *t, struct column *c);
+/* While a proof looks hopeless: the further work of each cell with which the design has had its 16th of the budget.
+ * Else UINT64_MAX. */
+uint64_t share_of_short_search(const struct column *c);
 
 /* For the column of a second search: lets its sweeps go on as reduced ones, if they would not finish otherwise. */
 void reduce_if_too_long(struct column *c, bool has_used_budget);

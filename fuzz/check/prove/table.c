@@ -180,7 +180,8 @@ static uint64_t next_limit(const struct table *t, const struct column *c)
     const uint64_t most = column_budget(t, c) / 2; /* a cell has one core */
     if (limit >= most)
         return limit;
-    const uint64_t with_share = limit + share_of_rest(t, c);
+    const uint64_t of_rest = share_of_rest(t, c), of_short_search = share_of_short_search(c);
+    const uint64_t with_share = limit + (of_rest < of_short_search ? of_rest : of_short_search);
     const uint64_t next = with_share < GROWTH * limit ? with_share : GROWTH * limit;
     return next < most ? next : most;
 }

@@ -11,8 +11,9 @@ name='a short restart is found with little work, whatever the keepalive'
 says 'NOT SAFE: stale write (no fencing token) in line 12. One crash of a server'
 
 { cat "$tree/sim/bench/designs/outbox.fence" && echo 'may suspend r1 r2 up to 6h'; } >pause.fence
-check "long faults that are too many for a proof get the reduced search" 0 check pause.fence --work 1% -j 1
-says 'NO HARM FOUND'
+check "long faults that are too many for a proof get the reduced search" 4 check pause.fence --work 1% -j 1
+says 'no harm found'
+says 'Leave out --work'
 
 name='a search that runs out of work names the length that it has finished'
 without=$(dirname "$fencepost")/without

@@ -14,18 +14,22 @@ check "a sum behind a false condition keeps no run going" 0 \
 if [ "$(grep -o '"events":[0-9]*' out | uniq | wc -l)" -eq 1 ]; then good; else bad "the cases differ in events"; fi
 
 { cat "$polls/queue.fence" && echo 'may crash w1 w2 w3'; } >fast.fence
-check "fast polls give NO HARM FOUND, which --strict=safe fails" 1 check fast.fence --work 3% --strict=safe
+check "with less than the usual work, skipped polls do not pass" 4 check fast.fence --work 3%
+says 'UNDECIDED: no harm was found, but with so little work'
+says 'at line 18 asks again every 200ms'
+sed 's/200ms/20ms/' fast.fence >faster.fence
+check "fast polls give NO HARM FOUND, which --strict=safe fails" 1 check faster.fence --strict=safe
 says 'NO HARM FOUND. This is no proof'
 says 'no harm found'
-says 'at line 18 asks again every 200ms'
+says 'at line 18 asks again every 20ms'
 says 'ignore rule exact-polls'
-check "JSON names the assumption" 0 check fast.fence --work 3% --json -j 1
+check "JSON names the assumption" 0 check faster.fence --json -j 1
 says '"safe_if":["the exact moment of a poll does not matter"]'
 says '"verdict":"no-harm-found"'
 says '"row":"worker-crashes","result":"no-harm-found"'
-says '"skipped_polls":{"rule":"exact-polls","line":18,"period_ns":200000000}'
+says '"skipped_polls":{"rule":"exact-polls","line":18,"period_ns":20000000}'
 cp out one
-check "the number of processes changes nothing" 0 check fast.fence --work 3% --json -j 2
+check "the number of processes changes nothing" 0 check faster.fence --json -j 2
 same one out
 
 { cat fast.fence && echo 'ignore rule exact-polls'; } >confirmed.fence

@@ -25,17 +25,10 @@ check "a cron job without a requirement about its reports is not judged" 4 check
 says 'grows for ever'
 
 for twin in "$loops"/*-[abc].fence; do
-    check "$(basename "$twin" .fence) is not safe" 1 check "$twin" --work 20%
+    check "$(basename "$twin" .fence) is not safe" 1 check "$twin" --work 20% --no-fix
     says 'NOT SAFE'
-    # With so little work, a reduced search soon leaves out all that it may. It then misses one harm, which needs a
-    # pause in one certain round.
-    name="$(basename "$twin" .fence) is not called safe with little work"
-    "$fencepost" check "$twin" --work 1% >out 2>err
-    case $?:$twin in
-    0:*/quorum-scheduler-b.fence) says 'NO HARM FOUND. This is no proof' ;;
-    0:*) bad "it exits with 0" ;;
-    *) good ;;
-    esac
+    name="$(basename "$twin" .fence) does not pass with little work"
+    if "$fencepost" check "$twin" --work 1% --no-fix >out 2>err; then bad "it exits with 0"; else good; fi
 done
 
 conclude

@@ -7,7 +7,13 @@
 loops=$tree/reports/tests/check/loops
 
 { cat "$loops/shard-leases.fence" && echo 'may pause w1 w2' && echo 'may duplicate'; } >shards.fence
-check "a loop that counts gets an answer without a proof" 0 check shards.fence --work 25%
+check "with less than the usual work, a reduced search does not pass" 4 check shards.fence --work 25% -j 1
+says 'UNDECIDED: no harm was found, but with so little work'
+cp out one
+check "the number of processes changes nothing" 4 check shards.fence --work 25% -j 2
+same one out
+
+check "a loop that counts gets an answer without a proof" 0 check shards.fence
 says 'NO HARM FOUND. This is no proof'
 says 'but not in every round of a loop, such as that of line 18.'
 says 'no harm found'
@@ -15,20 +21,16 @@ says 'not violated'
 says 'Next: for a proof, add --work '
 says_not 'SAFE'
 says_not '  holds '
-check "--strict=safe fails it" 1 check shards.fence --work 25% --strict=safe
 
-check "JSON marks the reduced search" 0 check shards.fence --work 25% --json -j 1
+check "JSON marks the reduced search" 0 check shards.fence --json
 says '"result":"no-harm-found","severity":"none","reduced":true'
 says '"row":"worker-pauses","result":"no-harm-found","text":"no harm found (only pause tried)","reduced":true'
 says '"row":"message-twice","result":"safe"'
 says '"safe_if":[]'
 says_not '"state":"holds"'
-cp out one
-check "the number of processes changes nothing" 0 check shards.fence --work 25% --json -j 2
-same one out
 
 { cat shards.fence && echo 'ignore rule exact-polls' && echo 'ignore rule every-round'; } >ignoring.fence
-check "no ignore line excuses the reduced search" 1 check ignoring.fence --work 25% --strict=safe
+check "--strict=safe fails it, and no ignore line excuses it" 1 check ignoring.fence --strict=safe
 says 'NO HARM FOUND'
 
 check "a reduced search that has not finished is no answer" 4 check shards.fence --work 1% --time 1ms
@@ -44,8 +46,8 @@ says_not 'every-round'
 { cat "$loops/etcd-batch.fence" && echo 'may crash w1 w2 w3'; } >batch.fence
 check "a proof that fits goes on after the reduced search" 0 check batch.fence --work 5% --strict=safe
 says 'SAFE: '
-check "with less work, the same design gets no proof" 1 check batch.fence --work 1% --strict=safe
-says 'NO HARM FOUND'
+check "with less work, the same design gets no proof" 4 check batch.fence --work 1%
+says 'no harm found'
 
 cat >turns.fence <<'END'
 fencepost 2
@@ -64,10 +66,10 @@ w1, w2:
 may duplicate w1 -> db
 ignore rule one-request
 END
-check "too many start times get a reduced search too" 0 check turns.fence --work 1%
-says 'NO HARM FOUND. This is no proof'
+check "too many start times get a reduced search too" 4 check turns.fence --work 1%
+says 'Leave out --work'
 says 'Start times and faults of 1 kind were tried step by step, but not in every round of a loop'
-check "so the row without faults is not called safe" 0 check turns.fence --work 1% --json
+check "so the row without faults is not called safe" 4 check turns.fence --work 1% --json
 says '"row":"none","result":"no-harm-found"'
 
 cat >late.fence <<'END'
@@ -101,7 +103,8 @@ says 'start w2 at 5m43s'
 check "where the exact search runs out of work" 4 samples,reduced check late.fence --work 1% -j 1
 fencepost=$program
 
-check "harm that needs one certain round is still found" 1 check "$loops/reduced-search-misses-this.fence" --work 20%
+check "harm that needs one certain round is still found" 1 check "$loops/reduced-search-misses-this.fence" --no-fix
 says 'NOT SAFE: lost update'
+check "with less work it is missed, and does not pass" 4 check "$loops/reduced-search-misses-this.fence" --work 20%
 
 conclude
