@@ -11,10 +11,12 @@
 #include "reports/cli/usage.h"
 #include "reports/options/front.h"
 #include "reports/options/json_errors.h"
+#include "reports/options/long_work.h"
 #include "reports/options/own_files.h"
 #include "reports/real/real_commands.h"
 #include "reports/search/looking.h"
 #include "reports/text/template.h"
+#include "scenarios/src/runner/meter.h"
 
 #include <inttypes.h>
 #include <signal.h>
@@ -1009,6 +1011,7 @@ int main(int argc, char **argv)
     if (native_linked != NULL && argc > 0)
         program_name = argv[0];
     files_skips_real = front_note_real_file;
+    meter.tick = long_work_tick;
     (void)signal(SIGPIPE, SIG_IGN);
 #ifdef SIGXFSZ
     (void)signal(SIGXFSZ, SIG_IGN); /* behind `ulimit -f` a write fails, as on a full disk */

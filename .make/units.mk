@@ -174,7 +174,7 @@ $(call unit,COLDEST,reports/explain,explain explain_beliefs explain_cause explai
 $(call unit,COLDEST,reports/explain,explain_json explain_replicas explain_text)
 $(call unit,COLDEST,reports/explain,explain_rule explain_story)
 $(call unit,COLDEST,reports/explain,explain_slice)
-$(call unit,COLDEST,reports/options,front front_gates json_errors own_files progress)
+$(call unit,COLDEST,reports/options,front front_gates long_work json_errors own_files progress)
 $(call unit,COLDEST,reports/page,causes/bars causes/caption causes/ends causes/messages conflict knowledge \
     knowledge_clocks knowledge_native page page_data page_static page_words timeline timeline_replicas \
     timeline_rounds window)

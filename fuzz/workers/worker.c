@@ -3,6 +3,7 @@
  * worker.c - see worker.h.
  */
 #include "fuzz/workers/worker.h"
+#include "scenarios/src/runner/meter.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -25,6 +26,8 @@ bool worker_fork(struct worker *out)
         errno = error;
         return false;
     }
+    if (pid == 0) /* progress and time limits are the parent's business */
+        meter.tick = NULL;
     *out = (struct worker){pid, ends[pid == 0 ? 1 : 0]};
     return true;
 }

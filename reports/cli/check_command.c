@@ -15,6 +15,7 @@
 #include <sys/stat.h>
 
 #include "reports/cli/grade_command.h"
+#include "reports/options/long_work.h"
 #include "reports/options/own_files.h"
 #include "reports/search/looking.h"
 #include "reports/survey/survey.h"
@@ -76,6 +77,8 @@ static void show_rows(struct checked *k)
         (void)front_put_complaint(&t);
         text_free(&t);
     }
+    if (harm && design_status(k, k->shown) == STATUS_FAILED)
+        long_work_note_failure();
     c->cells = known;
     c->harm = harm;
     int64_t seconds = (machine_now() - k->begun) / NS_PER_S;
@@ -194,6 +197,7 @@ static int answer(struct checked *k)
     const bool is_wanted = status == STATUS_GOOD || o->fix != NULL || o->output != NULL; /* the reader may be gone */
     if (o->vary == NULL && is_wanted)
         checked_find_fix(k);
+    long_work_keep_going();
     status = front_worse(status, write_files(k));
     t = new_part(o);
     if (is_document)
@@ -234,6 +238,7 @@ static int check_one(const struct options *o)
         return status;
     struct checked *k = checked_new(&l, o);
     interrupt_listen();
+    long_work_limit(o->look.time);
     status = k == NULL ? front_no_memory() : checked_choose(k, ALL_CASES);
     if (k != NULL && status == STATUS_GOOD)
         status = answer(k);

@@ -10,6 +10,7 @@
 #include "reports/counts/coverage.h"
 #include "reports/counts/covered_lines.h"
 #include "reports/coverage/design_report.h"
+#include "reports/options/long_work.h"
 #include "reports/options/own_files.h"
 #include "reports/page/page.h"
 #include "reports/search/looking.h"
@@ -248,6 +249,7 @@ static int report_designs(const struct covered *c, struct checked *k)
     if (status != STATUS_GOOD)
         return status;
     struct design_report *r = design_report_new(k);
+    long_work_keep_going();
     if (r == NULL)
         return front_no_memory();
     struct text t = front_report(1);
@@ -371,11 +373,15 @@ int command_coverage(const struct options *o)
         c.table = &s;
         status = survey_designs(&s);
     }
+    if (s.n == 1)
+        long_work_limit(o->look.time);
     const int played = status == STATUS_GOOD ? covered_play(&c, o) : status;
     status = c.table != NULL && played == STATUS_WRONG ? STATUS_GOOD : played;
     if (status == STATUS_GOOD && !add_lines(&c))
         status = front_no_memory();
     const bool alone = status == STATUS_GOOD && wants_search(o) && is_one_file(&c, o);
+    if (!alone)
+        long_work_keep_going();
     if (status == STATUS_GOOD && !alone && c.table == NULL)
         status = survey_designs(&s);
     if (status == STATUS_GOOD && c.folder != NULL)

@@ -3,6 +3,7 @@
  * exhaust_command.c - `fencepost exhaust`: every schedule with at most so many faults.
  */
 #include "model/judge/linear.h"
+#include "reports/options/long_work.h"
 #include "reports/search/finding.h"
 #include "reports/search/seeds.h"
 #include "reports/text/json.h"
@@ -383,6 +384,7 @@ static int exhaust_case(struct loaded *l, uint32_t i, const struct options *o, v
         front_complain(NATIVE_IS_SAMPLED);
         status = STATUS_WRONG;
     }
+    long_work_keep_going();
     if (status == STATUS_GOOD)
         status = judge_own_seed(e);
     if (status == STATUS_GOOD) {

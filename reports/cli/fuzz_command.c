@@ -5,6 +5,7 @@
 #include "fuzz/schedules/unseat.h"
 #include "fuzz/shrink/fault_list.h"
 #include "reports/cli/fuzz_part.h"
+#include "reports/options/long_work.h"
 #include "reports/search/seeds.h"
 #include "reports/text/template.h"
 #include "reports/verdict/key_events.h"
@@ -290,6 +291,7 @@ static int look_into(struct loaded *l, uint32_t i, const struct options *o, void
         status = open_search(&k);
     if (status == STATUS_GOOD)
         status = judge_own_run(&k, &goes_on);
+    long_work_keep_going();
     if (goes_on)
         status = judge_seeds(&k, &goes_on);
     if (goes_on && status <= STATUS_FAILED) {

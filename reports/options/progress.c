@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 static bool progress_shown;
+static ns last; /* when the line was last replaced */
 
 size_t terminal_columns(int fd)
 {
@@ -32,7 +33,6 @@ size_t terminal_columns(int fd)
 
 void looking_progress(const char *format, ...)
 {
-    static ns last;
     static bool has_no_terminal;
     ns now = machine_now();
     if (has_no_terminal || (progress_shown && now - last < 100 * NS_PER_MS))
@@ -54,6 +54,8 @@ void looking_progress(const char *format, ...)
     last = now;
     progress_shown = true;
 }
+
+bool progress_is_stale(void) { return machine_now() - last >= NS_PER_S; }
 
 void looking_progress_keep(void)
 {

@@ -9,6 +9,7 @@
 
 /* Replaces the line, at most ten times a second. */
 void looking_progress(const char *format, ...) __attribute__((format(printf, 1, 2)));
+bool progress_is_stale(void); /* nobody has replaced the line for a second */
 /* Erases the line. Call it before anything else is printed. */
 void looking_progress_end(void);
 /* Leaves the line that is shown on the terminal. */

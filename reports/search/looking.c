@@ -17,6 +17,7 @@
 
 #include "fuzz/saved/shard.h"
 #include "fuzz/search/untried.h"
+#include "reports/options/long_work.h"
 #include "reports/text/template.h"
 
 /* --- options ---------------------------------------------------------------------------------------------- */
@@ -428,7 +429,11 @@ int search_cases(struct loaded *l, const struct options *o, const struct chosen_
         each.look.unsearched = goes_on ? NULL : left;
         each.look.skipped = skipped;
         left[i] = false;
+        long_work_limit(o->look.time);
         const int status = search(l, i, &each, context);
+        long_work_keep_going();
+        if (status == STATUS_FAILED)
+            long_work_note_failure();
         time_limit = NS_NEVER;
         worst = front_worse(worst, status);
         if (status != STATUS_GOOD && status != STATUS_UNDONE && !(status == STATUS_FAILED && goes_on))

@@ -111,13 +111,25 @@ optimises() {
     got=$(sed -n '/ -c /s/.* \(-O.\) .*/\1/p' out)
     if [ "$got" = "$2" ]; then good; else bad "it gets $got"; fi
 }
-for file in sim/sim sim/bench/bench_floor model/digest fuzz/search/search; do optimises $file -O2; done
+for file in sim/sim model/digest fuzz/search/search fencepost; do optimises $file -O2; done
 optimises sim/real/engine -O1
 optimises reports/page/page -O0
 optimises scenarios/src/language/syntax/lexer -O1
 optimises scenarios/src/language/syntax/lexer -Os CFLAGS=-Os
 optimises reports/page/page -Os CFLAGS=-Os
 optimises sim/sim -Os CFLAGS=-Os
+
+# Prints the C files on the command lines of the compiler, one in each line.
+compiled_files() {
+    env -i PATH="$PATH" "$make" -C "$tree" -n BUILD="$work/dry" "$@" all | grep -e ' -c ' >out
+    tr ' ' '\n' <out | grep '\.c$' | sort
+}
+name="the units have each file exactly once"
+compiled_files ALONE=yes >alone
+says_not ' -include '
+compiled_files >together
+says ' -include sim/sim.c '
+same alone together
 
 name="a fuzzer builds in the folder of an earlier version, whose sources had other paths"
 mkdir earlier
