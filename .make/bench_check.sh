@@ -1,6 +1,7 @@
 #!/bin/sh
 # make bench-check OLD=FOLDER: CPU times beside those of another clone, which is built already. The two take turns.
-# PART chooses one of starters, loops, leaders, queues, fuzz, elections and findings. PART=shortcuts needs no other clone.
+# PART chooses one of starters, broken, correct, loops, leaders, queues, fuzz, elections and findings. PART=shortcuts needs
+# no other clone.
 set -eu
 [ "${PART:-}" = shortcuts ] || old=${OLD:?name the other clone, as in OLD=../released}
 
@@ -8,7 +9,7 @@ cpu() {
     (
         "$@" >/dev/null 2>&1 || true
         times
-    ) | awk -F '[ms ]+' 'END { print ($1 + $3) * 60 + $2 + $4 }'
+    ) | awk -F '[ms ]+' 'END { all = ($1 + $3) * 60 + $2 + $4; print (all > 0 ? all : 0.01) }' # the shell counts hundredths
 }
 
 table() { # TITLE. Reads lines of a name, two times and a remark.
@@ -35,6 +36,23 @@ starters() {
         soon=$("$BUILD/fencepost" check "$file" --time 1s 2>/dev/null | head -n 1 | cut -d : -f 1)
         compare_check "after 1s: $soon" "$file"
     done | table 'check, seconds'
+}
+
+# The first case of each starter. Without the search for a fix, a command takes as long as its answer does to appear.
+broken() {
+    for command in check explain; do
+        for file in "$old"/scenarios/start/*.fence; do
+            set -- "$command" "$file" --case "$(awk '$1 == "case" { print $2; exit }' "$file")"
+            echo "$(basename "$file" .fence) $(cpu "$old/build/fencepost" "$@") $(cpu "$BUILD/fencepost" "$@")" \
+                "the answer after $(cpu "$BUILD/fencepost" "$@" --no-fix)"
+        done | table "$command of a broken case, seconds"
+    done
+}
+
+correct() {
+    for file in reports/tests/check/loops/*.fence; do
+        case $file in *-[abc].fence | *-misses-this.fence) ;; *) compare_check '' "$file" -j 1 ;; esac
+    done | table 'check of correct designs, seconds'
 }
 
 loops() {
@@ -174,9 +192,11 @@ keepalive check sim/bench/designs/advisory-leader.fence
 END
 }
 
-for part in ${PART:-starters loops leaders queues fuzz elections findings}; do
+for part in ${PART:-starters broken correct loops leaders queues fuzz elections findings}; do
     case $part in
     starters) starters ;;
+    broken) broken ;;
+    correct) correct ;;
     loops) loops ;;
     leaders) leaders ;;
     queues) queues ;;
@@ -184,6 +204,6 @@ for part in ${PART:-starters loops leaders queues fuzz elections findings}; do
     elections) elections ;;
     findings) findings ;;
     shortcuts) shortcuts ;;
-    *) echo "PART is starters, loops, leaders, queues, fuzz, elections, findings or shortcuts, not '$part'" >&2 && exit 2 ;;
+    *) echo "PART is starters, broken, correct, loops, leaders, queues, fuzz, elections, findings or shortcuts, not '$part'" >&2 && exit 2 ;;
     esac
 done

@@ -8,8 +8,8 @@ mkdir -p "$here"
 
 # The other files that are compiled together with this one (units.mk). The compiler's list of dependencies has them.
 rest_of_unit() {
-    find "$BUILD/${1%%/*}" -name '*.d' -exec grep -lF "$1" {} + | xargs cat | tr ' ' '\n' | sed -n 's|^\./||; /\.c$/p' |
-        sort -u | grep -vxF "$1"
+    find "$BUILD/${1%%/*}" -name '*.d' -exec grep -qF "$1" {} \; -exec cat {} + | tr ' ' '\n' |
+        sed -n 's|^\./||; /\.c$/p' | sort -u | grep -vxF "$1"
 }
 
 # is_noticed FILE SED-SCRIPT TEST. The changed file and the rest of its unit come before the archive, so the linker

@@ -114,6 +114,7 @@ optimises() {
 for file in sim/sim model/digest fuzz/search/search fencepost; do optimises $file -O2; done
 optimises sim/real/engine -O1
 optimises reports/page/page -O0
+optimises fuzz/tests/grid_test -O0
 optimises scenarios/src/language/syntax/lexer -O1
 optimises scenarios/src/language/syntax/lexer -Os CFLAGS=-Os
 optimises reports/page/page -Os CFLAGS=-Os
