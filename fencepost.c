@@ -16,6 +16,7 @@
 #include "reports/real/real_commands.h"
 #include "reports/search/looking.h"
 #include "reports/text/template.h"
+#include "scenarios/src/embedded.h"
 #include "scenarios/src/runner/meter.h"
 
 #include <inttypes.h>
@@ -1011,7 +1012,7 @@ int main(int argc, char **argv)
     if (native_linked != NULL && argc > 0)
         program_name = argv[0];
     files_skips_real = front_note_real_file;
-    meter.tick = long_work_tick;
+    meter.tick = HAS_FOLDERS ? long_work_tick : NULL; /* the playground has no terminal, and no --time */
     (void)signal(SIGPIPE, SIG_IGN);
 #ifdef SIGXFSZ
     (void)signal(SIGXFSZ, SIG_IGN); /* behind `ulimit -f` a write fails, as on a full disk */
