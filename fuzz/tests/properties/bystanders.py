@@ -22,7 +22,7 @@ BYSTANDERS = {
 
 
 def check(text, *options):
-    return ask("check", text, "--work", "5%", "-j", "1", *options)[0].get("designs", [])
+    return ask("check", text, "--no-fix", "--work", "5%", "-j", "1", *options)[0].get("designs", [])
 
 
 def does_harm(text, case, cell):
