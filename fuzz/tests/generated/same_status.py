@@ -41,7 +41,7 @@ def runs_of_check(design):
 def compare_statuses(folder, options, _family, seen):
     Path(folder, ONE_FAULT).write_text(Path(folder, FILE).read_text() + "at most 1 fault\n")
     copy = f"{{ cat {FILE}; echo 'at most 1 fault'; }} >{ONE_FAULT}"
-    check = ask(folder, options.program, "check", FILE, "-j", "1", "--json")
+    check = ask(folder, options.program, "check", FILE, "-j", "1", "--json", "--no-fix")
     seen["check passes"] += check.status == 0
     for name, words in SEARCHES.items():
         search = ask(folder, options.program, name, *words, "--json", after=[copy])

@@ -96,7 +96,7 @@ def work_outlasts_lease(rng, wait):
 
 def check(text):
     """The first line of the answer, and the first design."""
-    answer = ask("check", "fencepost 2\n" + text.replace("  QUEUE\n", ""), "--work", "5%", "-j", "1")[0]
+    answer = ask("check", "fencepost 2\n" + text.replace("  QUEUE\n", ""), "--no-fix", "--work", "5%", "-j", "1")[0]
     return answer.get("answer", answer.get("problem")), answer.get("designs", [{}])[0]
 
 

@@ -41,7 +41,7 @@ LANGUAGE = words_of(" ".join(re.findall(r"^\| `(.*?)` \|", (TREE / "scenarios/ma
 
 def verdicts(text, work):
     """For each design: its verdict, the verdict of single faults alone, and whether it names an untried order."""
-    answer = ask("check", text, "--work", work, "-j", "1")[0]
+    answer = ask("check", text, "--no-fix", "--work", work, "-j", "1")[0]
     return [(worst_found(d) + (", if" if d["safe_if"] else ""),
              any(c["result"] == "harm" and c["row"] not in ("several", "own-faults") for c in d["cells"]),
              any(c["kind"].startswith("order-") for c in d["caveats"])) for d in answer.get("designs", [])]
