@@ -77,8 +77,8 @@ static void show_rows(struct checked *k)
         (void)front_put_complaint(&t);
         text_free(&t);
     }
-    if (harm && design_status(k, k->shown) == STATUS_FAILED)
-        long_work_note_failure();
+    if (harm)
+        long_work_keep_going();
     c->cells = known;
     c->harm = harm;
     int64_t seconds = (machine_now() - k->begun) / NS_PER_S;
