@@ -50,7 +50,7 @@ static bool replay_is_half_done(const struct design *d, const struct check_cell 
 }
 
 /* An edit shifts the steps behind it, so the example's fault may miss. The table tries that kind at every moment. */
-bool fix_stops_shown_failure(const struct design *d, const struct design *fixed)
+static bool fix_stops_shown_failure(const struct design *d, const struct design *fixed)
 {
     enum row row;
     const struct check_cell *example = shown_failure(d, &row);

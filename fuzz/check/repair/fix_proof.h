@@ -30,8 +30,6 @@ bool fix_deserves_table(struct fix_proof *x, struct found_fix *fixed);  /* the c
 bool fix_is_proved(struct fix_proof *x, const struct found_fix *fixed); /* the rest, once it has its table */
 /* For a fix that admits further harm, so that it need not pass samples. */
 bool fix_is_partly_proved(const struct fix_proof *x, const struct found_fix *fixed);
-/* For a fix that has its table. The requirements of d can change which failure is shown, so ask again after them. */
-bool fix_stops_shown_failure(const struct design *d, const struct design *fixed);
 /* Whether the very run that the answer shows no longer breaks its rule, also if it has the file's own faults. */
 bool fix_stops_shown_run(const struct design *d, const struct design *fixed);
 void fix_proof_end(struct fix_proof *x);
