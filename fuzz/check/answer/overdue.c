@@ -57,9 +57,10 @@ static void play(struct player *player, const struct schedule *schedule, struct 
         }
 }
 
-static void sample(struct space *sp, ns until, struct answer *a)
+static void sample(const struct design *d, struct space *sp, struct answer *a)
 {
-    struct watch w = {.omission = {look_before_step}, .p = &sp->c.model, .until = until};
+    const struct check_options *o = d->o;
+    struct watch w = {.omission = {look_before_step}, .p = &sp->c.model, .until = d->c->sim.horizon};
     struct singles singles = {0};
     w.true_from = arena_alloc(&a->arena, w.p->n_own_lines * sizeof *w.true_from);
     space_instrument(sp, arena_alloc(&a->arena, ran_bytes(w.p)), NULL, &w.omission);
@@ -68,7 +69,7 @@ static void sample(struct space *sp, ns until, struct answer *a)
         w.sim = player->run->sim;
         play(player, NULL, &w, a);
         if (singles_count(&singles, player) && singles.n > 0 && singles_load(&singles, player, 0, SINGLES_PAGE))
-            for (uint64_t i = 0; i < singles.page_end; i += singles.page_end / RUNS_MAX + 1)
+            for (uint64_t i = 0; i < singles.page_end && o->goes_on(o->context); i += singles.page_end / RUNS_MAX + 1)
                 play(player, &(struct schedule){1, {singles_get(&singles, i)}}, &w, a);
     }
     free(singles.page);
@@ -83,11 +84,13 @@ void find_overdue_lines(const struct design *d, struct answer *a)
     struct timed_space t;
     if (d->c->sim.horizon == NS_NEVER || !has_end_line(d->c) || d->c->model.n_own_lines == 0)
         return;
+    if (!d->o->goes_on(d->o->context))
+        return;
     if (space_new(d->bare, d->case_index, 0, 0, RULES_OF_RESULTS, &diags, &written) != SPACE_OK)
         return;
     if (timed_open(&t, d, written, &WRITTEN_TIMING) == SPACE_OK) {
         t.sp->settling = SETTLES_NOTHING;
-        sample(t.sp, d->c->sim.horizon, a);
+        sample(d, t.sp, a);
     }
     timed_close(&t, written);
     space_free(written);
