@@ -5,7 +5,6 @@
 #include "reports/options/long_work.h"
 
 #include <inttypes.h>
-#include <signal.h>
 #include <stdlib.h>
 
 #include "fuzz/workers/interrupt.h"
@@ -41,8 +40,7 @@ void long_work_note_failure(void) { limit.has_failed = true; }
                    limit.has_failed ? "harm was found, but " : "",
                    interrupted() ? "it was interrupted" : "--time ran out",
                    interrupted() ? "" : ", so allow more time");
-    if (interrupted() && signal(interrupt_signal, SIG_DFL) != SIG_ERR)
-        (void)raise(interrupt_signal);
+    looking_die();
     _Exit(status);
 }
 

@@ -72,3 +72,13 @@ void looking_progress_end(void)
         (void)fputs("\r\033[K", stderr);
     progress_shown = false;
 }
+
+void looking_die(void)
+{
+    const int number = (int)interrupt_signal;
+    if (number == 0)
+        return;
+    (void)fflush(stdout);
+    (void)signal(number, SIG_DFL);
+    (void)raise(number);
+}

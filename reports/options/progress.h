@@ -16,5 +16,7 @@ void looking_progress_end(void);
 void looking_progress_keep(void);
 /* The width of the terminal at fd; 0 if fd is not a terminal, or the terminal cannot erase a line. */
 size_t terminal_columns(int fd);
+/* Dies of the signal that was noted, if any, as whoever sent it expects. Call it when all is said. */
+void looking_die(void);
 
 #endif

@@ -211,16 +211,6 @@ int looking_take_rediscover(const char *value, uint32_t *out)
 
 bool looking_stopped(void) { return interrupted(); }
 
-void looking_die(void)
-{
-    int number = (int)interrupt_signal;
-    if (number == 0)
-        return;
-    (void)fflush(stdout);
-    (void)signal(number, SIG_DFL);
-    (void)raise(number);
-}
-
 /* --- one case to search --------------------------------------------------------------------------------------- */
 
 static int complain_of_no_fault(const struct target *t)

@@ -33,8 +33,6 @@ int looking_take_rediscover(const char *value, uint32_t *out);
 /* --- time and interruption ------------------------------------------------------------------- */
 
 bool looking_stopped(void);
-/* Dies of the signal that was noted, as whoever sent it expects; to be called when all is said. */
-void looking_die(void);
 
 /* --- one case to search ----------------------------------------------------------------------- */
 
