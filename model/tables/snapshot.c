@@ -51,10 +51,13 @@ void snapshot_take(const struct table *t, uint16_t call)
         head->v = server_wall(t);
         head->tag = TAG_NS;
     }
+    struct cell_value *out = head + 1; /* the marks, and then the cells */
     for (uint32_t row = 0; row < m->p->n_rows; row++)
-        *mark_of(m, call, row) = (struct cell_value){row_version(m, row), m->rows[row].exists ? ROW_THERE : 0, 0, 0};
-    for (uint32_t i = 0; m->p->snapshots && i < m->p->n_cells; i++)
-        cells_of(m, call)[i] = (struct cell_value){m->cells[i].v, m->cells[i].version, m->cells[i].tag, 0};
+        *out++ = m->rows[row].exists ? (struct cell_value){row_version(m, row), ROW_THERE, 0, 0}
+                                     : (struct cell_value){0};
+    const struct cell_state *end = m->cells + (m->p->snapshots ? m->p->n_cells : 0);
+    for (const struct cell_state *cell = m->cells; cell < end; cell++)
+        *out++ = (struct cell_value){cell->v, cell->version, cell->tag, 0};
 }
 
 void snapshot_drop(struct m *m, uint16_t call)
