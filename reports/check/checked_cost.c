@@ -303,6 +303,8 @@ struct text checked_way_to_proof(const struct checked *k)
     const struct design *d = &k->design[k->shown];
     if (reduced_rows(d) == 0 || design_worst(d) >= CELL_HALF_DONE)
         return (struct text){0};
+    if (d->work_for_proof == 0 && design_questions(d) != 0) /* the proof waits for the answers */
+        return (struct text){0};
     if (d->work_for_proof == 0 && k->stopped == NULL && cell_is_reduced(&d->cell[ROW_NONE]))
         return PHRASE("for a proof of all start times, raise --work");
     if (d->work_for_proof == 0)

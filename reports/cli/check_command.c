@@ -7,7 +7,8 @@
  * which uses reports/survey/survey.h.
  *
  * During the search, a terminal gets a preview on standard error. It is erased with ANSI escapes before each update,
- * and before the answer goes to standard output.
+ * and before the answer goes to standard output. Without a terminal, standard output gets the first words of the answer
+ * as soon as they are certain.
  */
 #include <inttypes.h>
 #include <stdlib.h>
@@ -29,6 +30,7 @@ enum { SCREEN_LINES = 24 };
 struct showing {
     uint32_t cells, lines;
     bool harm;
+    size_t printed; /* bytes of the answer that standard output has already */
 };
 
 /* Moves the cursor up over the preview, and clears the rest of the screen. */
@@ -50,6 +52,20 @@ static uint32_t screen_lines(const struct text *t, size_t columns)
         }
     }
     return lines;
+}
+
+/* The rest of the headline names the plainest example, which only the whole table shows. With several designs, the
+ * headline may yet be about another one. */
+static void print_verdict_early(const struct checked *k, struct showing *c)
+{
+    const bool has_preview = terminal_columns(2) > 0 || terminal_columns(1) > 0;
+    const bool is_certain = k->n == 1 && k->design->known & ROW_BIT(ROW_NONE) && !design_has_error(k->design);
+    if (c->printed > 0 || k->o->format != FORMAT_TEXT || has_preview || !is_certain)
+        return;
+    struct text t = PHRASE("NOT SAFE");
+    c->printed = t.n;
+    (void)front_put(&t); /* the rest of the answer will meet the same error */
+    text_free(&t);
 }
 
 /* The progress callback. The preview has the rows that are known, or a counterexample as soon as there is harm. */
@@ -77,8 +93,10 @@ static void show_rows(struct checked *k)
         (void)front_put_complaint(&t);
         text_free(&t);
     }
-    if (harm)
+    if (harm) {
         long_work_keep_going();
+        print_verdict_early(k, c);
+    }
     c->cells = known;
     c->harm = harm;
     int64_t seconds = (machine_now() - k->begun) / NS_PER_S;
@@ -140,9 +158,15 @@ static uint32_t lines_on_screen(const struct text *t)
     return lines;
 }
 
-static int put_part(struct text *t, const struct options *o)
+static int put_part(struct text *t, const struct options *o, size_t printed)
 {
-    const int status = o->format == FORMAT_TEXT ? front_put_answer(t, 1) : front_put(t);
+    if (o->format == FORMAT_TEXT)
+        text_wrap(t, front_columns(1));
+    if (printed > 0 && t->n >= printed) {
+        t->n -= printed;
+        memmove(t->bytes, t->bytes + printed, t->n);
+    }
+    const int status = front_put(t);
     text_free(t);
     return status;
 }
@@ -183,6 +207,7 @@ static int answer(struct checked *k)
     for (uint32_t i = 0; i < k->n; i++) {
         k->how[i].lines = o->output != NULL;
         k->how[i].may_reduce = true;
+        k->how[i].stays_undecided = design_stays_undecided;
     }
     k->progress = show_rows;
     k->context = &showing;
@@ -192,7 +217,7 @@ static int answer(struct checked *k)
     struct text t = new_part(o);
     const bool ends_with_note = !is_document && checked_text(&t, k);
     uint32_t lines = lines_on_screen(&t);
-    status = front_worse(status, put_part(&t, o));
+    status = front_worse(status, put_part(&t, o, showing.printed));
 
     const bool is_wanted = status == STATUS_GOOD || o->fix != NULL || o->output != NULL; /* the reader may be gone */
     if (o->vary == NULL && is_wanted)
@@ -210,7 +235,7 @@ static int answer(struct checked *k)
         text_char(&t, '\n');
         checked_verdict_lines(&t, k);
     }
-    status = front_worse(status, put_part(&t, o));
+    status = front_worse(status, put_part(&t, o, 0));
     return status != STATUS_GOOD ? status : checked_status(k);
 }
 

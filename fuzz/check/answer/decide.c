@@ -343,6 +343,21 @@ static void decide(struct design *d, struct answer *a, bool is_shown)
         search_past_first_harm(d, a, is_shown);
 }
 
+bool design_stays_undecided(const struct design *d)
+{
+    if (design_gap(d) != GAP_NONE || design_questions(d) != 0)
+        return true;
+    struct answer *a = calloc(1, sizeof *a);
+    const bool is_listed = a != NULL && d->judge != NULL && list_requirements(d, a);
+    if (is_listed) {
+        (void)learn(a, d, d);
+        find_unjudged_changes(d, a);
+    }
+    const bool has_question = is_listed && !a->arena.failed && (a->unjudged.n > 0 || a->reached.endings.has_question);
+    answer_free(a);
+    return has_question;
+}
+
 bool check_requirements(struct design *d, bool is_shown)
 {
     struct answer *a = calloc(1, sizeof *a);

@@ -27,6 +27,8 @@
 
 /* Fills d->answer, after check_table(). With is_shown it searches further. Returns false if memory ran out. */
 bool check_requirements(struct design *d, bool is_shown);
+/* During check_table(): whether the design has a gap or a question that no further search can take away. */
+bool design_stays_undecided(const struct design *d);
 /* The line of a step that states this requirement, if the runs have not tested it; otherwise 0. Agreement is tested by
  * any `decide` that ran, but each `expect` has to run. */
 uint32_t answer_untested_step(const struct answer *a, const struct model_plan *p, const struct requirement *r);

@@ -15,6 +15,7 @@
 #include "fuzz/check/base/requirement.h"
 #include "scenarios/src/language/rewrite/design.h"
 
+struct design;
 struct check_options {
     const char *file; /* for messages, and to find its protocols */
     const struct setting *settings;
@@ -27,6 +28,8 @@ struct check_options {
     const char
         *proofs;     /* NULL, or a temporary folder through which two commands share their cells: see saved_cells.h */
     bool may_reduce; /* a long search may be reduced, so that the verdict can be DESIGN_NO_HARM_FOUND */
+    /* With may_reduce: whether the table so far leaves the design UNDECIDED at best. Its proof is then given up. */
+    bool (*stays_undecided)(const struct design *d);
     bool has_less_work; /* than usual, by the user's choice. Only a proof can pass then */
 };
 

@@ -33,6 +33,7 @@ struct column {
     struct check_cell second[ROW_OWN_FAULTS]; /* what those searches found */
     bool takes_second;                        /* the exact searches cannot finish, so `second` counts */
     bool takes_reduced;                       /* and so do its reduced cells */
+    bool stays_undecided;                     /* a question or a gap makes a proof useless */
 };
 
 struct table {

@@ -263,7 +263,8 @@ uint64_t share_of_short_search(const struct column *c)
     uint64_t n_searching = 0;
     for (uint32_t row = 0; row < ROW_OWN_FAULTS; row++)
         n_searching += has_used_first_round(d, row);
-    if (c->takes_reduced || n_searching == 0 || has_had_short_search(d) || estimate_beyond_budget(c) == 0)
+    const bool expects_proof = !c->stays_undecided && estimate_beyond_budget(c) == 0;
+    if (c->takes_reduced || n_searching == 0 || has_had_short_search(d) || expects_proof)
         return UINT64_MAX;
     return (d->work / SHARE_SHORT_SEARCH - work_spent(d)) / n_searching + SMALL_SEARCH_WORK / 4;
 }
@@ -295,14 +296,25 @@ static void take_or_wait(const struct table *t, struct column *c, enum row row)
     }
 }
 
+/* The user has to change such a file, and check it again. The proof can wait for that. */
+static void note_if_undecided(struct column *c)
+{
+    const struct design *d = c->d;
+    const bool may_spare_proof = design_may_reduce(d) && d->o->stays_undecided != NULL && d->narrowing == NULL;
+    if (may_spare_proof && !c->takes_reduced && !c->stays_undecided && !is_unsafe(c))
+        c->stays_undecided = d->o->stays_undecided(d);
+}
+
 void take_second_cells(const struct table *t, struct column *c)
 {
     if (c->searched_twice == 0)
         return;
+    note_if_undecided(c);
     if (CAN_REDUCE && c->d->work_for_proof == 0 && !c->takes_reduced)
         c->d->work_for_proof = work_beyond_budget(c);
     const bool needs_no_proof = is_unsafe(c) && design_may_reduce(c->d) && c->d->second.reduces;
-    c->takes_reduced |= c->d->work_for_proof > 0 || needs_no_proof;
+    const bool has_searched_enough = c->stays_undecided && has_had_short_search(c->d);
+    c->takes_reduced |= c->d->work_for_proof > 0 || needs_no_proof || has_searched_enough;
     c->takes_second |= c->takes_reduced || exact_polls_are_too_many(t, c);
     for (row_set left = c->searched_twice; left != 0; left &= left - 1)
         take_or_wait(t, c, lowest_bit(left));

@@ -13,6 +13,7 @@
  *
  *     it found harm                       that counts, because it was replayed as written
  *     the estimate exceeds the budget     the second search counts, and the exact one ends
+ *     the design is UNDECIDED anyway      the same, because no proof could make it pass
  *     else                                the exact search goes on. The second counts if that fails or is stopped
  *
  *  1. No row is searched a third time. If a search that skips polls and rounds is too long as well, it goes on from
@@ -35,8 +36,8 @@
 void search_second_time(struct table *t);
 /* Gives the design its second cells, where no exact cell will come. */
 void take_second_cells(const struct table *t, struct column *c);
-/* While a proof looks hopeless: the further work of each cell with which the design has had its 16th of the budget.
- * Else UINT64_MAX. */
+/* While a proof looks hopeless or useless: the further work of each cell with which the design has had its 16th of the
+ * budget. Else UINT64_MAX. */
 uint64_t share_of_short_search(const struct column *c);
 
 /* For the column of a second search: lets its sweeps go on as reduced ones, if they would not finish otherwise. */

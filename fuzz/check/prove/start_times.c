@@ -176,6 +176,14 @@ static struct timing search_workers(struct start_search *search, const struct sp
     return worst;
 }
 
+/* A second search proves nothing, unless the file has confirmed its approximation. So it may soon be reduced. */
+static uint64_t work_for_exact_sweeps(const struct design *d)
+{
+    const bool is_confirmed = d->c->confirmed & (DOUBT_BIT(DOUBT_POLLS) | DOUBT_BIT(DOUBT_ROUNDS));
+    const bool may_prove = !is_second_search(d) || is_confirmed;
+    return d->o->work / (may_prove || !design_may_reduce(d) ? SHARE_STARTS : SHARE_TRIAL);
+}
+
 struct timing find_harmful_start(const struct design *d, struct space *written, struct check_cell *cell)
 {
     struct timed_space timed;
@@ -188,8 +196,8 @@ struct timing find_harmful_start(const struct design *d, struct space *written, 
         struct start_search search = {.cell = cell,
                                       .sp = sp,
                                       .wanted = space_judged_rules(sp, rules & ~RULE_BIT(INV_LINEARIZABLE)),
-                                      .work_left = d->o->work / SHARE_STARTS};
-        search.work_for_reduction = design_may_reduce(d) ? search.work_left : 0;
+                                      .work_left = work_for_exact_sweeps(d)};
+        search.work_for_reduction = design_may_reduce(d) ? d->o->work / SHARE_STARTS : 0;
         search_prepare(sp, search.wanted & ~WHOLE_WORK_WANTED, &cell->search.reached.excused);
         sp->passes_over_order = true; /* harm that is due to the order goes to `by_order`, and is no finding */
         worst = search_workers(&search, written);

@@ -22,6 +22,15 @@ name='check prints its verdict and its table before it has a fix'
 stopped_after 'NOT SAFE: ' check redis.fence --case today -j 1
 says 'one fault'
 says 'No fix was found before it was interrupted.'
+name='check says NOT SAFE before its table is complete, and only once'
+"$fencepost" new raft >raft.fence
+rm -f pipe && mkfifo pipe
+"$fencepost" check raft.fence --case today -j 1 >pipe 2>err &
+{ dd bs=1 count=8 2>/dev/null && kill $! && cat; } <pipe >out
+wait
+says 'NOT SAFE: '
+says_not 'NOT SAFENOT'
+says 'undecided'
 name='explain prints its story before it has a fix'
 stopped_after '<- the violation' explain redis.fence
 says 'Case today violates no-stale-write'
@@ -55,12 +64,18 @@ for command in fuzz exhaust check coverage; do
     is_there said
 done
 
+check 'the answer of a stopped check needs no further runs' 4 check "$tree/reports/tests/check/loops/sqs-extend.fence" --time 1s
+says 'UNDECIDED: no harm was found, but --time ran out.'
+
 if script -qec true /dev/null </dev/null >/dev/null 2>&1; then
     on_terminal() { TERM=xterm script -qec "stty cols 200; '$fencepost' $1 >/dev/null" /dev/null </dev/null >out 2>err; }
     name='a long check says on a terminal what it still tries'
     on_terminal "check '$tree/reports/tests/check/loops/etcd-batch.fence' -j 1 --work 1%"
     says 'no harm so far in '
     says 'still trying: a worker pauses'
+    name='so does a long set-up'
+    on_terminal "fuzz '$costly' --time 2s"
+    says 'still working: '
 else
     skip 'there is no script command'
 fi

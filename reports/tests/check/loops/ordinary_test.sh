@@ -3,7 +3,7 @@
 #
 # ordinary_test.sh: correct designs with loops, in their natural size, get an answer, and their twins are not safe. A
 # twin has the name of its design and a letter. All labels are model-labelled.
-# Nightly: the proofs take minutes, and the Kafka consumer up to ten minutes of CPU time.
+# Nightly: the proofs take minutes, and the Kafka consumer longest.
 . sim/tests/outside.sh
 loops=$tree/reports/tests/check/loops
 
@@ -13,7 +13,7 @@ passes() { # NAME ANSWER
 }
 passes etcd-batch 'SAFE: '
 check "a compared column does not vouch for a cursor beside it" 4 check "$loops/sql-lease-leader.fence"
-says 'one question: may writes of state.cursor be missing? Apart from that, no single fault does harm'
+says 'one question: may writes of state.cursor be missing? Apart from that, no single fault that was tried'
 passes quorum-scheduler 'NO HARM FOUND'
 says 'ignore rule every-round'
 for name in advisory-cron kafka-consumer shard-leases skip-locked-reaper sqs-extend; do

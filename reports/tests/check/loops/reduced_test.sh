@@ -49,6 +49,14 @@ says 'SAFE: '
 check "with less work, the same design gets no proof" 4 check batch.fence --work 1%
 says 'no harm found'
 
+{ cat "$loops/sql-lease-leader.fence" && echo 'may crash a b'; } >cursor.fence
+check "a design with a question gets no long proof" 4 check cursor.fence --work 15%
+says 'one question: may writes of state.cursor be missing? Apart from that, no single fault that was tried'
+says_not 'proof'
+echo 'ignore state.cursor' >>cursor.fence
+check "once that is answered, it does" 0 check cursor.fence --work 15%
+says 'SAFE: '
+
 cat >turns.fence <<'END'
 fencepost 2
 case today with store-token holds
