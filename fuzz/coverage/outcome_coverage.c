@@ -77,12 +77,12 @@ static name_id wrong_subject(const struct cell_run *x)
 }
 
 /* Harm that no step's outcome explains belongs to the violated `expect` line, or else to the last change of the wrong
- * data. 0: there is no such line. */
+ * data. 0: there is no such line. A line counts even if it is `unjudged` in this run, as it would in the same test. */
 static uint32_t line_of_result(const struct design *d, const struct cell_run *x, const struct steps *steps)
 {
     for (uint32_t i = 0; i < x->r->n_violations; i++) {
         const uint32_t rule = x->r->violation[i].invariant;
-        if (rule >= INVARIANTS && x->harms >> rule & 1 && is_known_broken(d, RULE_BIT(rule), 0))
+        if (rule >= INVARIANTS && is_known_broken(d, RULE_BIT(rule), 0))
             return x->r->evidence[rule - INVARIANTS].breach.line->line;
     }
     for (uint32_t i = 0; x->always_false && i < x->r->n_misses; i++)

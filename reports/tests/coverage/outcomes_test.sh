@@ -102,4 +102,8 @@ check "a node may be called test" 0 run design.fence
 printf '%s\n' 'fencepost 2' 'store db' 'node a' 'a:' '  write db/x 1' '  write db/y 1' 'test after db commits a: crash a' >design.fence
 check "a crash between a commit and its answer follows a write that succeeded" 0 coverage -v design.fence -j 1
 says '[x] succeeds, and then its worker crashes'
+"$fencepost" new saga >saga.fence
+check "a run that violates a line is blamed on that line, as its test would be" 0 coverage -v saga.fence --work 1% --no-fix
+says '[x] is violated'
+says_not 'makes the last change to a wrong result'
 conclude
