@@ -20,12 +20,12 @@
 fencepost=$BUILD/fencepost
 asan=$BUILD/asan
 
-# Not even another locale, time zone, environment or folder may change a byte.
-twice() {
-    "$fencepost" run --json scenarios >"$BUILD/log/first.json" &&
-        env -i LC_ALL=C.UTF-8 TZ=Asia/Kathmandu HOME=/nowhere "$fencepost" run --json scenarios \
-            >"$BUILD/log/second.json" &&
-        cmp "$BUILD/log/first.json" "$BUILD/log/second.json"
+# The second run must repeat the first one. Not even another locale, time zone or environment may change a byte.
+library() {
+    sh .make/golden.sh compare "$fencepost" || return
+    env -i LC_ALL=C.UTF-8 TZ=Asia/Kathmandu HOME=/nowhere "$fencepost" run --json scenarios >"$BUILD/log/second.json" ||
+        { "$fencepost" run scenarios; return 1; } # which names the cases that are not as expected
+    cmp "$BUILD/golden/run.json" "$BUILD/log/second.json"
 }
 
 # As make portable has it from other builds: the golden digests, and the same outputs as of the plain build.
@@ -56,9 +56,7 @@ run_job() {
     asan:*) step "unit tests of ${1#*:}, sanitized" wrapped "$asan/tests" ${FENCEPOST_SHALLOW:+--plain} "${1#*:}"/*_test.c ;;
     stories:*) step "stories of ${1#*:}" wrapped FENCEPOST="$fencepost" "$BUILD/stories" --plain "${1#*:}" ;;
     slow-stories:*) step "slow stories of ${1#*:}" wrapped FENCEPOST="$fencepost" "$BUILD/stories" --slow "${1#*:}" ;;
-    library) step "the library, every case as expected" "$fencepost" run scenarios ;;
-    golden) step "golden digests and traces" sh .make/golden.sh compare "$fencepost" ;;
-    twice) step "the library twice, byte for byte" twice ;;
+    library) step "the library: as expected, with its golden digests and traces, and twice the same" library ;;
     asan-library) step "the library, sanitized" "$asan/fencepost" run scenarios ;;
     asan-outputs) step "digests, pages, exports and findings, sanitized" sanitized_outputs ;;
     asan-generated)
@@ -106,7 +104,7 @@ list_plain() {
     scripts Quick
     stories --plain | sed 's/^/stories:/'
     tests '*_test.c' | rooms unit
-    printf '%s\n' library golden
+    echo library
 }
 
 list_slow() {
@@ -114,11 +112,10 @@ list_slow() {
     [ "${CI_PART:-none}" = none ] || return 0
     stories --slow | sed 's/^/slow-stories:/'
     tests '*_test.c' | xargs grep -l '^SLOW_TEST(' | rooms slow
-    echo twice
 }
 
 list_quick() {
-    printf '%s\n' library golden scenarios/tests/released_test.sh stories:scenarios/tests/stories/verdicts.stories \
+    printf '%s\n' library scenarios/tests/released_test.sh stories:scenarios/tests/stories/verdicts.stories \
         stories:scenarios/tests/stories/transactions.stories \
         reports/tests/site/grade_test.sh reports/tests/site/report_test.sh
 }

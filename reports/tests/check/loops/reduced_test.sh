@@ -22,16 +22,13 @@ says 'Next: for a proof, add --work '
 says_not 'SAFE'
 says_not '  holds '
 
-check "JSON marks the reduced search" 0 check shards.fence --json
+{ cat shards.fence && echo 'ignore rule exact-polls' && echo 'ignore rule every-round'; } >ignoring.fence
+check "--strict=safe fails it, no ignore line excuses it, and JSON marks it" 1 check ignoring.fence --strict=safe --json
 says '"result":"no-harm-found","severity":"none","reduced":true'
 says '"row":"worker-pauses","result":"no-harm-found","text":"no harm found (only pause tried)","reduced":true'
 says '"row":"message-twice","result":"safe"'
 says '"safe_if":[]'
 says_not '"state":"holds"'
-
-{ cat shards.fence && echo 'ignore rule exact-polls' && echo 'ignore rule every-round'; } >ignoring.fence
-check "--strict=safe fails it, and no ignore line excuses it" 1 check ignoring.fence --strict=safe
-says 'NO HARM FOUND'
 
 check "a reduced search that has not finished is no answer" 4 check shards.fence --work 1% --time 1ms
 says 'UNDECIDED'
