@@ -102,7 +102,8 @@ static void show_rows(struct checked *k)
     int64_t seconds = (machine_now() - k->begun) / NS_PER_S;
     struct text still = PHRASE("[; still trying: {}]", rows_text(open));
     if (!harm)
-        looking_progress("no harm so far in %" PRIu64 " runs and %" PRId64 "s%s", runs, seconds, text_c(&still));
+        looking_progress("no harm so far in %" PRIu64 " run%s and %" PRId64 "s%s", runs, runs == 1 ? "" : "s", seconds,
+                         text_c(&still));
     else
         looking_progress("after %" PRId64 "s%s", seconds, text_c(&still));
     text_free(&still);
