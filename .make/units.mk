@@ -7,6 +7,7 @@
 # A new file needs no line. If you add it to one, keep that line below three seconds of compiling, and within its folder.
 # Private names must differ within a line. If yours clashes, rename it, or give your file a line of its own.
 # -Wredundant-decls reports the clashes that C accepts, such as two static variables with one name.
+# A file that sets a feature macro, such as _DEFAULT_SOURCE, must stand alone: that has to come before any header.
 
 $(call unit,HOT,fuzz/exhaust,explore_walk sweep sweep_merge ties visited_ranges)
 $(call unit,HOT,fuzz/exhaust,sweep_ends)
@@ -185,9 +186,10 @@ $(call unit,COLDEST,reports/page,picture_pins timeline_protocol)
 $(call unit,COLDEST,reports/real,real_front real_marks real_page real_random real_replay real_starter \
     real_story_words real_words)
 $(call unit,COLDEST,reports/real,real_story real_table)
-$(call unit,COLDEST,reports/search,answer fault_sums finding finding_bugs finding_text looking looking_limits \
+$(call unit,COLDEST,reports/search,answer fault_sums finding finding_bugs finding_text looking_limits \
     looking_replay patch_words seeds)
 $(call unit,COLDEST,reports/search,finding_also finding_events looking_open needed)
+$(call unit,COLDEST,reports/search,looking)
 $(call unit,COLDEST,reports/search,looking_output)
 $(call unit,COLDEST,reports/search,unrepeatable)
 $(call unit,COLDEST,reports/site,grade hidden_run index index_front lesson_key report solution words_page)
