@@ -55,11 +55,12 @@ static uint32_t screen_lines(const struct text *t, size_t columns)
 }
 
 /* The rest of the headline names the plainest example, which only the whole table shows. With several designs, the
- * headline may yet be about another one. */
+ * headline may yet be about another one. With -o, a cell can report the harm of a phase that it then takes back. */
 static void print_verdict_early(const struct checked *k, struct showing *c)
 {
     const bool has_preview = terminal_columns(2) > 0 || terminal_columns(1) > 0;
-    const bool is_certain = k->n == 1 && k->design->known & ROW_BIT(ROW_NONE) && !design_has_error(k->design);
+    const bool is_no_error = k->design->known & ROW_BIT(ROW_NONE) && !design_has_error(k->design);
+    const bool is_certain = k->n == 1 && k->o->output == NULL && is_no_error;
     if (c->printed > 0 || k->o->format != FORMAT_TEXT || has_preview || !is_certain)
         return;
     struct text t = PHRASE("NOT SAFE");
